@@ -24,12 +24,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.faultline.harness.cluster.Provider;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.run.Judge;
 import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.store.TestRecord;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -236,7 +236,7 @@ class ArchitectureTest {
         noClasses()
                 .that(not(simpleName("Routing").or(simpleName("LockStepProgram"))))
                 .should()
-                .accessField(Behavior.class, "OPTION")
+                .accessField(ReleaseBehavior.class, "OPTION")
                 .because("other code may only declare that option, or hide it from a program")
                 .check(others);
     }
@@ -254,7 +254,7 @@ class ArchitectureTest {
                                 "dev.faultline.harness.store..",
                                 "dev.faultline.harness.objective..",
                                 "dev.faultline.harness.internal..")))
-                        .and(not(type(Reply.class))))
+                        .and(not(type(ReplyCategory.class))))
                 .check(ALL);
     }
 

@@ -11,7 +11,7 @@ import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Words;
 import dev.faultline.hunt.internal.Guarantees;
-import dev.faultline.hunt.internal.Scope;
+import dev.faultline.hunt.internal.HuntScope;
 import dev.faultline.workloads.bank.Bank;
 import dev.faultline.workloads.register.Register;
 import dev.faultline.workloads.set.GrowOnlySet;
@@ -30,7 +30,7 @@ class HuntScopeTest {
     @TempDir
     Path folder;
 
-    private Scope scope(String services, String... faults) throws IOException {
+    private HuntScope scope(String services, String... faults) throws IOException {
         Path file = Files.writeString(folder.resolve("compose.yaml"), """
                 services: {%s}
                 x-faultline:
@@ -48,13 +48,13 @@ class HuntScopeTest {
                         new UnprobedDocker());
     }
 
-    private Scope.Reach reach(String... faults) throws IOException {
+    private HuntScope.Reach reach(String... faults) throws IOException {
         return scope("a: {image: db}", faults).reach();
     }
 
     @Test
     void the_declaration_gives_the_workloads_and_the_deletions() throws IOException {
-        Scope scope = scope("a: {image: db}", "kill");
+        HuntScope scope = scope("a: {image: db}", "kill");
 
         assertThat(scope.checks())
                 .extracting(check -> check.workload().name())
@@ -73,7 +73,8 @@ class HuntScopeTest {
 
     @Test
     void a_cluster_keeps_its_live_traps() throws IOException {
-        Scope.Reach reach = scope("a: {image: db}, b: {image: db}", "disk:lose").reach();
+        HuntScope.Reach reach =
+                scope("a: {image: db}, b: {image: db}", "disk:lose").reach();
 
         assertThat(reach.imageShapes()).isEmpty();
         assertThat(reach.traps()).containsExactly(TrapEffect.LOSE);

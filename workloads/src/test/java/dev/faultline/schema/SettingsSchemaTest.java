@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.architecture.Manual;
 import dev.faultline.compose.ComposeSystem;
-import dev.faultline.kubernetes.internal.system.Description;
+import dev.faultline.kubernetes.internal.system.SystemDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,7 +169,8 @@ class SettingsSchemaTest {
     }
 
     private static void onKubernetes(Path settings) {
-        Description.ofFiles(Path.of("src/it/kubernetes/etcd"), List.of(), List.of(), Optional.of(settings), Map.of());
+        SystemDescription.ofFiles(
+                Path.of("src/it/kubernetes/etcd"), List.of(), List.of(), Optional.of(settings), Map.of());
     }
 
     private static Set<String> keysIn(IllegalArgumentException rejection) {

@@ -3,7 +3,7 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.capacity.internal.CapacityRecord;
-import dev.faultline.capacity.internal.Scenario;
+import dev.faultline.capacity.internal.ScenarioResult;
 import dev.faultline.harness.store.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class CapacityIT {
                 "--system etcd --workload set --nodes 3 --cpus 0.25 --concurrency 6 --max-rate 5 --at-least 2"
                         + " --step 1s --op-timeout 5s --objective p99<5s");
 
-        assertThat(record.scenarios()).extracting(Scenario::title).containsExactly("healthy", "n3 down");
+        assertThat(record.scenarios()).extracting(ScenarioResult::title).containsExactly("healthy", "n3 down");
         assertThat(record.scenarios().get(1).capacity().steps())
                 .as("the cap is in the cgroups of the members that run")
                 .allSatisfy(step -> assertThat(step.cpu().container()).isIn("n1", "n2"));

@@ -20,7 +20,7 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.tls.ClientTls;
-import dev.faultline.harness.tls.internal.Authority;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class ClientLoginIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TO_COME_UP = Duration.ofMinutes(3);
 
-    private final Authority authority = new Authority();
+    private final CertificateAuthority authority = new CertificateAuthority();
     private final AtomicLong values = new AtomicLong();
 
     @ParameterizedTest
@@ -72,7 +72,8 @@ class ClientLoginIT {
 
             assertThatThrownBy(() -> use(server, clients(server, right.over(tls.expecting("other"))), node))
                     .hasStackTraceContaining("the server's certificate is not for other, but for n1");
-            assertThatThrownBy(() -> use(server, clients(server, right.over(new Authority().client("ann"))), node))
+            assertThatThrownBy(() ->
+                            use(server, clients(server, right.over(new CertificateAuthority().client("ann"))), node))
                     .hasStackTraceContaining("is not trusted");
             for (Login wrong : List.of(server.login("wrong").over(tls), right.over(authority.trusted()), right)) {
                 assertThatException().isThrownBy(() -> use(server, clients(server, wrong), node));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
-import dev.faultline.harness.store.internal.SweepRecord;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
+import dev.faultline.hunt.internal.CrashPointState;
 import dev.faultline.hunt.internal.HuntRecord;
-import dev.faultline.hunt.internal.PairState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,15 +202,15 @@ class CrashPointsIT {
     void a_sweep_passes_a_safe_server_and_has_data_at_stake_in_every_trial() throws Exception {
         Harness run = run(0, "run " + SHORT + " --time-limit=40", system(BY_RENAME), "--trap=kill everywhere");
 
-        List<SweepRecord.Trial> trials =
-                SweepRecord.read(run.folder()).orElseThrow().trials();
+        List<CrashTrialsRecord.Trial> trials =
+                CrashTrialsRecord.read(run.folder()).orElseThrow().trials();
         assertThat(trials)
                 .filteredOn(trial -> trial.fault() != null)
-                .allMatch(SweepRecord.Trial::counts)
+                .allMatch(CrashTrialsRecord.Trial::counts)
                 .extracting(trial -> trial.pair().provocation())
                 .contains("load", "restart");
         assertThat(trials)
-                .extracting(SweepRecord.Trial::acknowledged)
+                .extracting(CrashTrialsRecord.Trial::acknowledged)
                 .isSorted()
                 .doesNotContain(0L);
     }
@@ -226,11 +226,13 @@ class CrashPointsIT {
         try (Stream<Path> hunts = Files.list(results.resolve("hunts"))) {
             HuntRecord hunt = Json.read(hunts.findFirst().orElseThrow().resolve("hunt.json"), HuntRecord.class);
             assertThat(hunt.crashPoints().table())
-                    .filteredOn(row -> row.effects().get("kill") == PairState.VIOLATION)
+                    .filteredOn(row -> row.effects().get("kill") == CrashPointState.VIOLATION)
                     .extracting(row -> row.call() + " " + row.file())
                     .contains("first-write a.new", "rename a", "first-write b.new", "rename b")
                     .noneMatch(point -> point.contains("appendonly"));
-            assertThat(hunt.crashPoints().states()).contains(PairState.PASSED).doesNotContain(PairState.INCONCLUSIVE);
+            assertThat(hunt.crashPoints().states())
+                    .contains(CrashPointState.PASSED)
+                    .doesNotContain(CrashPointState.INCONCLUSIVE);
         }
     }
 
@@ -285,8 +287,8 @@ class CrashPointsIT {
                 "--trap=" + traps.get(0),
                 "--trap=" + traps.get(1));
 
-        SweepRecord sweep = SweepRecord.read(run.folder()).orElseThrow();
-        assertThat(sweep.ending()).isEqualTo(SweepRecord.Ending.LOSS);
+        CrashTrialsRecord sweep = CrashTrialsRecord.read(run.folder()).orElseThrow();
+        assertThat(sweep.ending()).isEqualTo(CrashTrialsRecord.Ending.LOSS);
         assertThat(sweep.trials()).hasSize(2);
         assertThat(sweep.suspects()).isEqualTo(traps);
     }

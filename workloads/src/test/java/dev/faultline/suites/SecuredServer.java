@@ -6,8 +6,8 @@ import dev.faultline.clients.Login;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
-import dev.faultline.harness.tls.internal.Authority;
-import dev.faultline.harness.tls.internal.Issued;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
+import dev.faultline.harness.tls.internal.IssuedCertificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,9 +124,9 @@ enum SecuredServer {
                 : new Login(Optional.of("ann"), Optional.of(password));
     }
 
-    void start(Cluster cluster, Authority authority, String password) {
+    void start(Cluster cluster, CertificateAuthority authority, String password) {
         for (Node node : cluster.nodes()) {
-            Issued own = authority.issue(node.name(), List.of(node.name()));
+            IssuedCertificate own = authority.issue(node.name(), List.of(node.name()));
             node.shell().exec("mkdir", "/secured").orThrow();
             Map.of(
                             "ca", authority.pem(),

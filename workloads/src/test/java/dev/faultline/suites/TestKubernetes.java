@@ -2,7 +2,7 @@ package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.docker.internal.StepsProgress;
+import dev.faultline.docker.internal.ProvisioningProgress;
 import dev.faultline.harness.run.Console;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import dev.faultline.nodeimage.provision.Progress;
@@ -40,7 +40,7 @@ final class TestKubernetes implements BeforeAllCallback, BeforeEachCallback, Aft
 
     private final LocalKubernetes cluster =
             Provisioner.ofThisMachine().kubernetes(System.getProperty("faultline.cluster", OWN));
-    private final Progress progress = new StepsProgress(new Console(System.out, false));
+    private final Progress progress = new ProvisioningProgress(new Console(System.out, false));
     private final int nodes;
     private final List<Harness> started = new ArrayList<>();
     private Optional<SharedKubernetes> shared = Optional.empty();

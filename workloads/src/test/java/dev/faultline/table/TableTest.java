@@ -65,19 +65,21 @@ class TableTest {
     void an_observation_is_on_the_page_of_findings_and_is_not_a_row() {
         MatrixFile file = new MatrixFile("matrix.txt", ROW + "\n#! a | A race. | --seed 1\n#! a | No command.\n");
 
-        assertThat(Observation.in(file))
-                .containsExactly(new Observation("a", "A race.", "--seed 1"), new Observation("a", "No command.", ""));
+        assertThat(UnreproducedFinding.in(file))
+                .containsExactly(
+                        new UnreproducedFinding("a", "A race.", "--seed 1"),
+                        new UnreproducedFinding("a", "No command.", ""));
         assertThat(Matrix.lines(file.text())).hasSize(1);
-        assertThat(Observation.onClassPath())
+        assertThat(UnreproducedFinding.onClassPath())
                 .isNotEmpty()
-                .extracting(Observation::text)
+                .extracting(UnreproducedFinding::text)
                 .allMatch(TableText.page(Table.rows())::contains);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"#! a", "#! a |", "#! b | Another system.", "#! a | Too | many | parts"})
     void a_malformed_observation_is_rejected_with_its_line(String line) {
-        assertThatThrownBy(() -> Observation.in(new MatrixFile("matrix.txt", ROW + "\n" + line)))
+        assertThatThrownBy(() -> UnreproducedFinding.in(new MatrixFile("matrix.txt", ROW + "\n" + line)))
                 .hasMessageStartingWith("matrix.txt:2: ");
     }
 

@@ -63,13 +63,17 @@ record CheckRequest(
     /** Returns a copy that applies the function to a VALID finding. */
     CheckRequest ifValid(UnaryOperator<Finding> amend) {
         return new CheckRequest(
-                (budget, early) -> new Amended(checker.apply(budget, early), amend), explainer, hints, taken, history);
+                (budget, early) -> new AmendingChecker(checker.apply(budget, early), amend),
+                explainer,
+                hints,
+                taken,
+                history);
     }
 
     /** Returns a copy that is UNKNOWN instead of VALID if another reading of the history is INVALID. */
     CheckRequest unlessRefutedBy(CheckRequest other, String cause) {
         BiFunction<Budget, Consumer<Verdict>, Checker> both =
-                (budget, early) -> new Amended(checker.apply(budget, early), valid -> {
+                (budget, early) -> new AmendingChecker(checker.apply(budget, early), valid -> {
                     Verdict second =
                             other.checker.apply(budget, any -> {}).check(Objects.requireNonNull(other.history));
                     return second instanceof Invalid
@@ -88,7 +92,7 @@ record CheckRequest(
         });
     }
 
-    private record Amended(Checker checker, UnaryOperator<Finding> amend) implements Checker, TellsVacuity {
+    private record AmendingChecker(Checker checker, UnaryOperator<Finding> amend) implements Checker, TellsVacuity {
         @Override
         public String name() {
             return checker.name();

@@ -139,12 +139,14 @@ public final class ModelCheck implements FindingChecker {
 
     private CheckRequest request(History history, @Nullable MaelstromWorkload workload) {
         if (history.origin().format() == Origin.Format.PLUME) {
-            return new Detection(options).plume(model, history);
+            return new ModelDetection(options).plume(model, history);
         }
         if (model == null) {
-            return workload == null ? new Detection(options).detected(history) : workload.request(options, history);
+            return workload == null
+                    ? new ModelDetection(options).detected(history)
+                    : workload.request(options, history);
         }
-        return model.equals(ALL) ? new Detection(options).all(history) : options.about(model, history);
+        return model.equals(ALL) ? new ModelDetection(options).all(history) : options.about(model, history);
     }
 
     /** The initial state of the given model, if it is a sequential object such as a register or a queue. */

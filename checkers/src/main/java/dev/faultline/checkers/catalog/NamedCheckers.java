@@ -50,13 +50,13 @@ final class NamedCheckers {
      * @param options the names of the options that the checker accepts
      * @param hasKeys whether it can check each key of a history separately
      */
-    private record Known(Set<String> options, boolean hasKeys, BiFunction<Given, KeyBy, Checker> made) {
-        static Known of(Checker checker) {
-            return new Known(Set.of(), false, (given, keyBy) -> checker);
+    private record Registration(Set<String> options, boolean hasKeys, BiFunction<GivenOptions, KeyBy, Checker> made) {
+        static Registration of(Checker checker) {
+            return new Registration(Set.of(), false, (given, keyBy) -> checker);
         }
 
-        static Known ofEachKey(Set<String> options, Function<Given, Checker> factory) {
-            return new Known(
+        static Registration ofEachKey(Set<String> options, Function<GivenOptions, Checker> factory) {
+            return new Registration(
                     options,
                     true,
                     (given, keyBy) -> keyBy.equals(KeyBy.NONE)
@@ -64,40 +64,40 @@ final class NamedCheckers {
                             : new PerKeyChecker(factory.apply(given), keyBy));
         }
 
-        static Known of(Set<String> options, Function<Given, Checker> factory) {
-            return new Known(options, false, (given, keyBy) -> factory.apply(given));
+        static Registration of(Set<String> options, Function<GivenOptions, Checker> factory) {
+            return new Registration(options, false, (given, keyBy) -> factory.apply(given));
         }
     }
 
-    private static final Map<String, Known> KNOWN = new TreeMap<>(Map.ofEntries(
-            Map.entry("set-full", Known.ofEachKey(Set.of("fresh-reads", "final-reads", "duplicates"), given -> {
+    private static final Map<String, Registration> KNOWN = new TreeMap<>(Map.ofEntries(
+            Map.entry("set-full", Registration.ofEachKey(Set.of("fresh-reads", "final-reads", "duplicates"), given -> {
                 SetFullChecker checker = new SetFullChecker();
                 checker = given.isSo("duplicates") ? checker.allowingDuplicates() : checker;
                 checker = given.wantsEveryFinalRead() ? checker.inEveryFinalRead() : checker;
                 return given.isSo("fresh-reads") ? checker.freshReads() : checker;
             })),
-            Map.entry("total-queue", Known.ofEachKey(Set.of("in-order", "redelivers"), given -> {
+            Map.entry("total-queue", Registration.ofEachKey(Set.of("in-order", "redelivers"), given -> {
                 TotalQueueChecker checker = new TotalQueueChecker();
                 checker = given.isSo("in-order") ? checker.inOrder() : checker;
                 return given.isSo("redelivers") ? checker.redelivers() : checker;
             })),
             Map.entry(
                     "bank",
-                    Known.ofEachKey(
+                    Registration.ofEachKey(
                             Set.of("total", "overdrafts", "accounts", "balance", "final-balances", "sagas"), given -> {
                                 BankChecker checker = bank(given).sagas(given.isSo("sagas"));
                                 return given.isSo("overdrafts") ? checker.overdrafts() : checker;
                             })),
-            Map.entry("counter-bounds", Known.ofEachKey(Set.of("initial", "reads"), given -> {
+            Map.entry("counter-bounds", Registration.ofEachKey(Set.of("initial", "reads"), given -> {
                 CounterBoundsChecker checker =
                         new CounterBoundsChecker().startingAt(Objects.requireNonNullElse(given.number("initial"), 0L));
                 return given.wantsFinalReadsOnly() ? checker.finalReadsOnly() : checker;
             })),
-            Map.entry("monotonic", Known.ofEachKey(Set.of("across-processes"), given -> {
+            Map.entry("monotonic", Registration.ofEachKey(Set.of("across-processes"), given -> {
                 MonotonicChecker checker = new MonotonicChecker();
                 return given.isSo("across-processes") ? checker.acrossProcesses() : checker;
             })),
-            Map.entry("convergence", new Known(Set.of("settling"), true, (given, keyBy) -> {
+            Map.entry("convergence", new Registration(Set.of("settling"), true, (given, keyBy) -> {
                 ConvergenceChecker checker = ConvergenceChecker.of(new CasRegister(null, given.nilObserved))
                         .keyBy(keyBy);
                 String settling = given.options.get("settling");
@@ -105,11 +105,11 @@ final class NamedCheckers {
                         ? checker
                         : checker.settlingNanos(OptionValues.positiveNanos(OPTION + " settling", settling));
             })),
-            Map.entry("log", Known.of(Set.of("allowing", "subscribers-stay"), given -> {
+            Map.entry("log", Registration.of(Set.of("allowing", "subscribers-stay"), given -> {
                 LogChecker checker = new LogChecker().allowing(given.anomalies("allowing"));
                 return given.isSo("subscribers-stay") ? checker.subscribersStay() : checker;
             })),
-            Map.entry("staleness", new Known(Set.of("versions"), true, (given, keyBy) -> {
+            Map.entry("staleness", new Registration(Set.of("versions"), true, (given, keyBy) -> {
                 Long versions = given.number("versions");
                 if (versions != null && (versions < 1 || versions > 1_000)) {
                     throw new IllegalArgumentException(OPTION + " versions: must be 1 to 1000, not " + versions);
@@ -118,40 +118,40 @@ final class NamedCheckers {
                         .register(new Register(null, given.nilObserved))
                         .keyBy(keyBy);
             })),
-            Map.entry("access", Known.of(Set.of("scope"), given -> new AccessChecker(given.wantsNodeScope()))),
+            Map.entry("access", Registration.of(Set.of("scope"), given -> new AccessChecker(given.wantsNodeScope()))),
             Map.entry(
                     "atomic-commit",
-                    Known.of(
+                    Registration.of(
                             Set.of("settle"),
                             given -> new AtomicCommitChecker(given.settle(AtomicCommitChecker.SETTLE_SECONDS)))),
-            Map.entry("saga", Known.of(new SagaChecker())),
-            Map.entry("index", Known.of(Set.of("settle"), given -> new IndexChecker(given.settle(0)))),
-            Map.entry("tasks", Known.of(new TaskChecker())),
-            Map.entry("cache", Known.of(Set.of("stale-millis"), given -> {
+            Map.entry("saga", Registration.of(new SagaChecker())),
+            Map.entry("index", Registration.of(Set.of("settle"), given -> new IndexChecker(given.settle(0)))),
+            Map.entry("tasks", Registration.of(new TaskChecker())),
+            Map.entry("cache", Registration.of(Set.of("stale-millis"), given -> {
                 long allowed = Objects.requireNonNullElse(given.number("stale-millis"), 0L);
                 if (allowed < 0) {
                     throw new IllegalArgumentException(OPTION + " stale-millis: must be 0 or more, not " + allowed);
                 }
                 return new CacheChecker(allowed);
             })),
-            Map.entry("election", Known.of(new Succession(false))),
+            Map.entry("election", Registration.of(new Succession(false))),
             Map.entry(
                     "files",
-                    Known.of(
+                    Registration.of(
                             Set.of("stale"),
                             given -> given.isSo("stale") ? FilesChecker.durable() : FilesChecker.closeToOpen())),
-            Map.entry("windows", Known.of(new WindowChecker(WindowChecker.DEFAULT_WIDTH_SECONDS))),
-            Map.entry("watch", Known.of(new WatchChecker())),
-            Map.entry("watch-once", Known.of(new OneTimeWatchChecker())),
-            Map.entry("views", Known.of(new ViewsChecker())),
-            Map.entry("unique-ids", Known.of(new UniqueIdsChecker())),
-            Map.entry("long-fork", Known.of(new LongForkChecker())),
-            Map.entry("causal-reverse", Known.ofEachKey(Set.of(), given -> new CausalReverseChecker()))));
+            Map.entry("windows", Registration.of(new WindowChecker(WindowChecker.DEFAULT_WIDTH_SECONDS))),
+            Map.entry("watch", Registration.of(new WatchChecker())),
+            Map.entry("watch-once", Registration.of(new OneTimeWatchChecker())),
+            Map.entry("views", Registration.of(new ViewsChecker())),
+            Map.entry("unique-ids", Registration.of(new UniqueIdsChecker())),
+            Map.entry("long-fork", Registration.of(new LongForkChecker())),
+            Map.entry("causal-reverse", Registration.ofEachKey(Set.of(), given -> new CausalReverseChecker()))));
 
     private NamedCheckers() {}
 
     /** The options that a user gave, and whether a read of nil found no value. */
-    private record Given(String name, Map<String, String> options, boolean nilObserved) {
+    private record GivenOptions(String name, Map<String, String> options, boolean nilObserved) {
         boolean isSo(String option) {
             String value = options.get(option);
             return value != null
@@ -210,7 +210,7 @@ final class NamedCheckers {
         }
     }
 
-    private static BankChecker bank(Given given) {
+    private static BankChecker bank(GivenOptions given) {
         Long total = given.number("total");
         Long accounts = given.number("accounts");
         Long balance = given.number("balance");
@@ -232,13 +232,13 @@ final class NamedCheckers {
 
     /** Whether the named checker can check each key of a history separately. */
     static boolean hasKeys(String name) {
-        Known known = KNOWN.get(name);
+        Registration known = KNOWN.get(name);
         return known != null && known.hasKeys;
     }
 
     /** The options that the named checker accepts. */
     static Set<String> options(String name) {
-        Known known = KNOWN.get(name);
+        Registration known = KNOWN.get(name);
         return known == null ? Set.of() : known.options;
     }
 
@@ -249,7 +249,7 @@ final class NamedCheckers {
      */
     @Nullable
     static Checker named(String name, Map<String, String> options, KeyBy keyBy, boolean nilObserved) {
-        Known known = KNOWN.get(name);
+        Registration known = KNOWN.get(name);
         if (known == null) {
             return null;
         }
@@ -258,7 +258,7 @@ final class NamedCheckers {
             throw new IllegalArgumentException(
                     "--key-by: --model " + name + " checks the history as a whole; leave it out");
         }
-        return known.made.apply(new Given(name, options, nilObserved), keyBy);
+        return known.made.apply(new GivenOptions(name, options, nilObserved), keyBy);
     }
 
     static void requireKnown(String name, Set<String> known, Map<String, String> options) {

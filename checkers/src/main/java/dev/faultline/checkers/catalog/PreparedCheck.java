@@ -63,7 +63,7 @@ public final class PreparedCheck {
                 && (unknown.kind() == Unknown.Kind.NOTHING_TESTED || unknown.kind() == Unknown.Kind.NO_FINAL_READ);
         Model<?> model = request.hints().model();
         return finding.verdict() instanceof Valid || showsTooLittle
-                ? new UnusedAnswers(history, givenKeys).qualify(finding, model != null && model.observesFailures())
+                ? new UncheckedResults(history, givenKeys).qualify(finding, model != null && model.observesFailures())
                 : finding;
     }
 

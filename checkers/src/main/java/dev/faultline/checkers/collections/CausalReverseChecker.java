@@ -3,8 +3,8 @@ package dev.faultline.checkers.collections;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
-import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.internal.FindingChecker;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -44,7 +44,9 @@ public final class CausalReverseChecker implements FindingChecker {
             Operations operations = history.columns();
             return decide(
                     operations,
-                    isOfKeys(operations) ? Reverses.ofKeys(SingleWrites.of(history)) : Reverses.ofElements(operations));
+                    isOfKeys(operations)
+                            ? CausalReverseSearch.ofKeys(WriteOnceHistory.of(history))
+                            : CausalReverseSearch.ofElements(operations));
         });
     }
 
@@ -62,7 +64,7 @@ public final class CausalReverseChecker implements FindingChecker {
         return false;
     }
 
-    private Finding decide(Operations operations, Reverses reverses) {
+    private Finding decide(Operations operations, CausalReverseSearch reverses) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("writes", reverses.writes());
         details.put("reads", reverses.reads());
@@ -83,23 +85,26 @@ public final class CausalReverseChecker implements FindingChecker {
         return new Finding(name(), verdict, details);
     }
 
-    private static DescribedWitness witness(Operations operations, Reverses reverses) {
-        Reverses.Reverse first = reverses.found().get(0);
+    private static PrecomputedWitness witness(Operations operations, CausalReverseSearch reverses) {
+        CausalReverseSearch.Reverse first = reverses.found().get(0);
         Operation read = operations.operation(first.read());
         Operation missed = operations.operation(first.missed());
         Operation seen = operations.operation(first.seen());
         int others = reverses.found().size() - 1;
-        return new DescribedWitness(
-                Words.who(read) + " saw " + seen.call() + " without " + missed.call()
+        return new PrecomputedWitness(
+                ExplanationFormat.who(read) + " saw " + seen.call() + " without " + missed.call()
                         + ", which had been acknowledged before that write began"
                         + (others == 0
                                 ? ""
-                                : "; the same is true of " + Words.count(others, "other read", "other reads")),
+                                : "; the same is true of "
+                                        + ExplanationFormat.count(others, "other read", "other reads")),
                 List.of(
-                        missed.call() + " by " + Words.who(missed) + " was acknowledged"
-                                + Words.at(" at ", missed.completedAt()) + ", " + seen.call() + " by " + Words.who(seen)
-                                + " began later" + Words.at(", at ", seen.invokedAt()),
-                        Words.who(read) + " was answered" + Words.at(" at ", read.completedAt()) + ": " + read.call()),
+                        missed.call() + " by " + ExplanationFormat.who(missed) + " was acknowledged"
+                                + ExplanationFormat.at(" at ", missed.completedAt()) + ", " + seen.call() + " by "
+                                + ExplanationFormat.who(seen)
+                                + " began later" + ExplanationFormat.at(", at ", seen.invokedAt()),
+                        ExplanationFormat.who(read) + " was answered" + ExplanationFormat.at(" at ", read.completedAt())
+                                + ": " + read.call()),
                 List.of(
                         Cited.culprit(read, "saw only the later write"),
                         Cited.context(missed, "acknowledged first, and missing"),

@@ -4,8 +4,8 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
-import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.internal.FindingChecker;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -85,9 +85,9 @@ public final class CounterBoundsChecker implements FindingChecker {
     }
 
     /** A read that missed its bounds. */
-    private record Wrong(Operation read, long value, long min, long max) {
+    private record OutOfBounds(Operation read, long value, long min, long max) {
         String describe() {
-            return Words.who(read) + " read " + value + ", but it had to be "
+            return ExplanationFormat.who(read) + " read " + value + ", but it had to be "
                     + (value < min || value > max ? "" : "one of the possible sums ")
                     + (min == max ? Long.toString(min) : "between " + min + " and " + max);
         }
@@ -104,7 +104,7 @@ public final class CounterBoundsChecker implements FindingChecker {
         private final IntArrayList reads = new IntArrayList();
         private final IntArrayList updates = new IntArrayList();
         private final LongArrayList unknown = new LongArrayList();
-        private final List<Wrong> wrong = new ArrayList<>();
+        private final List<OutOfBounds> wrong = new ArrayList<>();
 
         /** Prefix sums by rank of the invoked and the acknowledged updates, with each sign kept separately. */
         private final long[] upInvoked;
@@ -213,7 +213,7 @@ public final class CounterBoundsChecker implements FindingChecker {
             long max = Math.addExact(downAcked[begin], upInvoked[end]);
             long value = asLong(op, value(operations.results()[op]));
             if (value < min || value > max || (finalOnly && begin > lastUpdate && isNoSum(value - min))) {
-                wrong.add(new Wrong(operations.operation(op), value, min, max));
+                wrong.add(new OutOfBounds(operations.operation(op), value, min, max));
             }
         }
 
@@ -247,19 +247,22 @@ public final class CounterBoundsChecker implements FindingChecker {
             if (!wrong.isEmpty()) {
                 details.put(
                         "first wrong reads",
-                        wrong.stream().limit(SHOWN_MAX).map(Wrong::describe).toList());
+                        wrong.stream()
+                                .limit(SHOWN_MAX)
+                                .map(OutOfBounds::describe)
+                                .toList());
             }
             Verdict verdict = wrong.isEmpty() ? withoutWrongRead() : Verdict.invalid(witness(wrong.get(0)));
             return new Finding(name, verdict, details);
         }
 
-        private DescribedWitness witness(Wrong first) {
+        private PrecomputedWitness witness(OutOfBounds first) {
             int begin = first.read.invokedRank();
             int end = first.read.completedRank();
             long acked = upAcked[begin] + downAcked[begin];
             List<String> lines = new ArrayList<>();
-            lines.add("the updates acknowledged before the read began" + Words.at(" at ", first.read.invokedAt())
-                    + " add up to " + acked);
+            lines.add("the updates acknowledged before the read began"
+                    + ExplanationFormat.at(" at ", first.read.invokedAt()) + " add up to " + acked);
             lines.add(
                     first.min == first.max
                             ? "no other update was in progress or of unknown outcome"
@@ -286,9 +289,9 @@ public final class CounterBoundsChecker implements FindingChecker {
                             cited.add(Cited.context(operations.operation(op), "may or may not have taken effect")));
             String others = wrong.size() == 1
                     ? ""
-                    : "; " + Words.count(wrong.size()) + " of " + Words.count(reads.size(), "read", "reads")
-                            + " are wrong";
-            return new DescribedWitness(
+                    : "; " + ExplanationFormat.count(wrong.size()) + " of "
+                            + ExplanationFormat.count(reads.size(), "read", "reads") + " are wrong";
+            return new PrecomputedWitness(
                     first.describe() + others,
                     lines,
                     cited,

@@ -2,8 +2,8 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -40,13 +40,15 @@ final class Duplicates {
 
     private static Witness witness(Operation read, List<@Nullable Object> repeated, int distinct) {
         List<String> values = repeated.stream().map(Edn::print).toList();
-        return new DescribedWitness(
-                "one read contains " + Words.count(repeated.size(), "element", "elements") + " more than once: "
-                        + Ranges.of(repeated),
+        return new PrecomputedWitness(
+                "one read contains " + ExplanationFormat.count(repeated.size(), "element", "elements")
+                        + " more than once: " + RangeFormat.of(repeated),
                 List.of(
-                        Words.who(read) + " read "
-                                + Words.count(SetChecker.elements(read).size(), "element", "elements")
-                                + Words.at(" at ", read.completedAt()) + ", but only " + Words.count(distinct)
+                        ExplanationFormat.who(read) + " read "
+                                + ExplanationFormat.count(
+                                        SetChecker.elements(read).size(), "element", "elements")
+                                + ExplanationFormat.at(" at ", read.completedAt()) + ", but only "
+                                + ExplanationFormat.count(distinct)
                                 + " distinct",
                         ADVICE),
                 List.of(Cited.symptom(read, "contains " + Edn.print(repeated.get(0)) + " more than once")),

@@ -47,8 +47,8 @@ final class FinalReads {
     /** The readers whose final reads were all unsuccessful, each mapped to whether it is a node. */
     private final Map<String, Boolean> failedReaders = new TreeMap<>();
 
-    private final Lacks missing;
-    private final Lacks undecided;
+    private final MissingElements missing;
+    private final MissingElements undecided;
 
     /**
      * Finds the groups of reads, and the elements that they lack.
@@ -71,12 +71,12 @@ final class FinalReads {
         IntSet ranks = new IntOpenHashSet();
         for (Operation read : invoked) {
             ranks.add(read.invokedRank());
-            failedReaders.put(SetGaps.reader(read), read.node() != null);
+            failedReaders.put(IncompleteReaders.reader(read), read.node() != null);
         }
         this.finalReads = reads(read -> ranks.contains(set.invoked(read)));
-        finalReads.forEach(read -> failedReaders.remove(SetGaps.reader(set.outline(read))));
-        this.missing = new Lacks(set, finalReads, stale);
-        this.undecided = new Lacks(set, lastCandidates(), stale);
+        finalReads.forEach(read -> failedReaders.remove(IncompleteReaders.reader(set.outline(read))));
+        this.missing = new MissingElements(set, finalReads, stale);
+        this.undecided = new MissingElements(set, lastCandidates(), stale);
     }
 
     /** The final reads that were invoked, with any outcome. */
@@ -116,7 +116,7 @@ final class FinalReads {
         IntList last = new IntArrayList();
         for (int read : reads(one -> set.invoked(one) >= firstOpen)) {
             int ended = set.completed(read);
-            boolean overtaken = firstEnded.merge(SetGaps.reader(set.outline(read)), ended, Math::min) < ended;
+            boolean overtaken = firstEnded.merge(IncompleteReaders.reader(set.outline(read)), ended, Math::min) < ended;
             if (ended > lastBegun && !overtaken) {
                 last.add(read);
             }
@@ -128,7 +128,7 @@ final class FinalReads {
         Set<String> readers = new HashSet<>();
         IntList latest = new IntArrayList();
         for (int read : group) {
-            if (readers.add(SetGaps.reader(set.outline(read)))) {
+            if (readers.add(IncompleteReaders.reader(set.outline(read)))) {
                 latest.add(read);
             }
         }
@@ -141,13 +141,13 @@ final class FinalReads {
     }
 
     /** What final reads lack. */
-    Lacks missing() {
+    MissingElements missing() {
         return missing;
     }
 
     /** The elements that some reader still lacked in the latest of its final reads. */
     IntList absent() {
-        return new Lacks(set, latestOfEachReader(finalReads), missing.elements()).elements();
+        return new MissingElements(set, latestOfEachReader(finalReads), missing.elements()).elements();
     }
 
     /** Why the verdict is UNKNOWN although no violation was found. */
@@ -174,7 +174,7 @@ final class FinalReads {
         }
         IntList latest = latestOfEachReader(
                 finalReads.isEmpty() ? reads(read -> set.invoked(read) > lastAcknowledged) : finalReads);
-        Lacks behind = new Lacks(set, latest, stale);
+        MissingElements behind = new MissingElements(set, latest, stale);
         return behind.elements().isEmpty()
                 ? divergence(latest)
                 : Optional.of("final reads differ in " + behind.which() + ": " + behind.first()
@@ -195,10 +195,11 @@ final class FinalReads {
         int element = some.getInt(0);
         Map<Boolean, Integer> byHolding = new HashMap<>();
         latest.forEach(read -> byHolding.put(set.held(read).anyMatch(held -> held == element), read));
-        return Optional.of("final reads differ in " + Words.count(some.size(), "element", "elements") + " ("
-                + Ranges.of(set.elements(some)) + ") of unknown outcome: "
-                + Words.who(set.outline(byHolding.getOrDefault(true, -1))) + " read " + Edn.print(set.element(element))
-                + " and " + Words.who(set.outline(byHolding.getOrDefault(false, -1)))
+        return Optional.of("final reads differ in " + ExplanationFormat.count(some.size(), "element", "elements") + " ("
+                + RangeFormat.of(set.elements(some)) + ") of unknown outcome: "
+                + ExplanationFormat.who(set.outline(byHolding.getOrDefault(true, -1))) + " read "
+                + Edn.print(set.element(element))
+                + " and " + ExplanationFormat.who(set.outline(byHolding.getOrDefault(false, -1)))
                 + " did not; the adds may have taken effect late, or the replicas have diverged, which another round of"
                 + " reads would show");
     }

@@ -16,11 +16,13 @@ final class LastReads {
     /** @param answers successful reads of one object */
     static <T> List<T> of(List<T> answers, Function<T, Operation> read) {
         Map<String, Integer> lastBegun = new HashMap<>();
-        answers.stream().map(read).forEach(one -> lastBegun.merge(SetGaps.reader(one), one.invokedRank(), Math::max));
+        answers.stream()
+                .map(read)
+                .forEach(one -> lastBegun.merge(IncompleteReaders.reader(one), one.invokedRank(), Math::max));
         return answers.stream()
                 .filter(answer -> {
                     Operation one = read.apply(answer);
-                    return one.completedRank() > lastBegun.getOrDefault(SetGaps.reader(one), -1);
+                    return one.completedRank() > lastBegun.getOrDefault(IncompleteReaders.reader(one), -1);
                 })
                 .toList();
     }

@@ -2,8 +2,8 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.internal.FindingChecker;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -36,12 +36,12 @@ public final class LongForkChecker implements FindingChecker {
 
     @Override
     public Finding find(History history) {
-        return FindingChecker.unlessMalformed(name(), () -> decide(SingleWrites.of(history)));
+        return FindingChecker.unlessMalformed(name(), () -> decide(WriteOnceHistory.of(history)));
     }
 
-    private Finding decide(SingleWrites writes) {
-        Forks forks = new Forks(writes);
-        Optional<Forks.Fork> fork = forks.find();
+    private Finding decide(WriteOnceHistory writes) {
+        LongForkSearch forks = new LongForkSearch(writes);
+        Optional<LongForkSearch.Fork> fork = forks.find();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("reads", writes.reads());
         details.put("reads that saw some writes and missed others", forks.partialReads());
@@ -50,7 +50,7 @@ public final class LongForkChecker implements FindingChecker {
         return new Finding(name(), verdict, details);
     }
 
-    private static Verdict withoutFork(SingleWrites writes, Forks forks) {
+    private static Verdict withoutFork(WriteOnceHistory writes, LongForkSearch forks) {
         String whyUnknown = writes.whyUnknown();
         if (whyUnknown != null) {
             return Unknown.Kind.UNREADABLE.because(whyUnknown);
@@ -63,19 +63,21 @@ public final class LongForkChecker implements FindingChecker {
                 : Unknown.Kind.NOTHING_TESTED.because("no two reads were answered that have two keys in common");
     }
 
-    private static DescribedWitness witness(SingleWrites writes, Forks.Fork fork) {
+    private static PrecomputedWitness witness(WriteOnceHistory writes, LongForkSearch.Fork fork) {
         Operation first = writes.operations.operation(writes.operation(fork.first()));
         Operation second = writes.operations.operation(writes.operation(fork.second()));
         String x = writes.shownKey(fork.x());
         String y = writes.shownKey(fork.y());
-        return new DescribedWitness(
-                Words.who(first) + " saw the write of " + x + " but not of " + y + ", while " + Words.who(second)
-                        + " saw the write of " + y + " but not of " + x,
+        return new PrecomputedWitness(
+                ExplanationFormat.who(first) + " saw the write of " + x + " but not of " + y + ", while "
+                        + ExplanationFormat.who(second) + " saw the write of " + y + " but not of " + x,
                 List.of(
-                        first.call() + " by " + Words.who(first) + Words.at(" at ", first.completedAt())
-                                + " puts the write of " + x + " first",
-                        second.call() + " by " + Words.who(second) + Words.at(" at ", second.completedAt())
-                                + " puts the write of " + y + " first",
+                        first.call() + " by " + ExplanationFormat.who(first)
+                                + ExplanationFormat.at(" at ", first.completedAt()) + " puts the write of " + x
+                                + " first",
+                        second.call() + " by " + ExplanationFormat.who(second)
+                                + ExplanationFormat.at(" at ", second.completedAt()) + " puts the write of " + y
+                                + " first",
                         "so no order of the two writes fits what both saw"),
                 List.of(
                         Cited.culprit(first, "saw " + x + " and not " + y),

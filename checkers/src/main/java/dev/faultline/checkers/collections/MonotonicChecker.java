@@ -5,9 +5,9 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
-import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.internal.FindingChecker;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -161,29 +161,31 @@ public final class MonotonicChecker implements FindingChecker {
             return new Finding(name, verdict, details);
         }
 
-        private DescribedWitness witness() {
+        private PrecomputedWitness witness() {
             List<String> lines = new ArrayList<>();
             List<Cited> cited = new ArrayList<>();
             for (int i = 0; i < back.size(); i += 2) {
                 Operation read = operations.operation(back.getInt(i));
                 if (i < 2 * SHOWN_MAX) {
                     Operation more = operations.operation(back.getInt(i + 1));
-                    lines.add(Words.who(more) + " read " + Edn.print(more.result())
-                            + Words.at(" at ", more.completedAt()) + ", and later " + Words.who(read) + " read "
-                            + Edn.print(read.result()) + Words.at(" at ", read.completedAt()));
+                    lines.add(ExplanationFormat.who(more) + " read " + Edn.print(more.result())
+                            + ExplanationFormat.at(" at ", more.completedAt()) + ", and later "
+                            + ExplanationFormat.who(read) + " read "
+                            + Edn.print(read.result()) + ExplanationFormat.at(" at ", read.completedAt()));
                     cited.add(Cited.context(more, "read a higher value earlier"));
                 }
                 cited.add(Cited.culprit(read, "read a lower value later"));
             }
             Operation first = operations.operation(back.getInt(0));
             Operation before = operations.operation(back.getInt(1));
-            String summary = Words.who(first) + " read " + Edn.print(first.result()) + " after "
-                    + (first.process().equals(before.process()) ? "it" : Words.who(before)) + " had read "
+            String summary = ExplanationFormat.who(first) + " read " + Edn.print(first.result()) + " after "
+                    + (first.process().equals(before.process()) ? "it" : ExplanationFormat.who(before)) + " had read "
                     + Edn.print(before.result()) + ", but the value must never decrease"
                     + (back.size() == 2
                             ? ""
-                            : "; " + Words.count(back.size() / 2, "read", "reads") + " returned a decreased value");
-            return new DescribedWitness(
+                            : "; " + ExplanationFormat.count(back.size() / 2, "read", "reads")
+                                    + " returned a decreased value");
+            return new PrecomputedWitness(
                     summary, lines, cited, Map.of("reads", reads.size(), "wentBack", back.size() / 2));
         }
     }

@@ -28,7 +28,7 @@ final class ReplayedLog {
 
         @Override
         public String toString() {
-            return Words.count(count, "event", "events") + " with a sum of " + Words.count(sum);
+            return ExplanationFormat.count(count, "event", "events") + " with a sum of " + ExplanationFormat.count(sum);
         }
     }
 

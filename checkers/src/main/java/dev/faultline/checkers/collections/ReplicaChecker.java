@@ -3,9 +3,9 @@ package dev.faultline.checkers.collections;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.Evidence.Citation;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Unknown;
@@ -108,10 +108,10 @@ public final class ReplicaChecker implements Checker {
         int more = differences.size() - 1;
         String summary = (first.key.equals(WHOLE) ? "" : "for key " + first.key + ", ")
                 + describe(first.odd, first.common)
-                + (more == 0 ? "" : ", and " + Words.count(more, "more key differs", "more keys differ"));
+                + (more == 0 ? "" : ", and " + ExplanationFormat.count(more, "more key differs", "more keys differ"));
         List<Citation> reads =
                 first.all.stream().map(answer -> result(answer, first.common)).toList();
-        return new DescribedWitness(
+        return new PrecomputedWitness(
                 summary,
                 List.of("compare the read of " + when(first.odd) + " with the read of " + when(first.common)),
                 List.of(
@@ -128,22 +128,24 @@ public final class ReplicaChecker implements Checker {
         List<@Nullable Object> missing = without(common.value, answer.value);
         List<@Nullable Object> extra = without(answer.value, common.value);
         boolean odd = !Objects.equals(answer.value, common.value);
-        String difference = (missing.isEmpty() ? "" : ", without " + Ranges.of(missing))
-                + (extra.isEmpty() ? "" : ", with " + Ranges.of(extra));
+        String difference = (missing.isEmpty() ? "" : ", without " + RangeFormat.of(missing))
+                + (extra.isEmpty() ? "" : ", with " + RangeFormat.of(extra));
         String text = answer.value instanceof Collection<?> all
-                ? Words.count(all.size(), "element", "elements")
+                ? ExplanationFormat.count(all.size(), "element", "elements")
                         + (odd && difference.isEmpty() ? ", in another sequence" : difference)
                 : shortened(answer.value);
         return new Citation(answer.read.invokedRank(), text, odd);
     }
 
     private static String when(Answer answer) {
-        return Words.who(answer.read) + Words.at(" at ", answer.read.invokedAt());
+        return ExplanationFormat.who(answer.read) + ExplanationFormat.at(" at ", answer.read.invokedAt());
     }
 
     private static String describe(Answer odd, Answer common) {
-        String one = SetGaps.reader(odd.read);
-        String other = one.equals(SetGaps.reader(common.read)) ? "another read of " + one : SetGaps.reader(common.read);
+        String one = IncompleteReaders.reader(odd.read);
+        String other = one.equals(IncompleteReaders.reader(common.read))
+                ? "another read of " + one
+                : IncompleteReaders.reader(common.read);
         if (odd.value instanceof Collection<?> || common.value instanceof Collection<?>) {
             List<@Nullable Object> missing = without(common.value, odd.value);
             List<@Nullable Object> extra = without(odd.value, common.value);
@@ -169,7 +171,7 @@ public final class ReplicaChecker implements Checker {
     }
 
     private static String elements(List<@Nullable Object> elements) {
-        return Words.count(elements.size(), "element", "elements") + " (" + Ranges.of(elements) + ")";
+        return ExplanationFormat.count(elements.size(), "element", "elements") + " (" + RangeFormat.of(elements) + ")";
     }
 
     private static String shortened(@Nullable Object value) {

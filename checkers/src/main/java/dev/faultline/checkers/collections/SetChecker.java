@@ -148,9 +148,9 @@ public final class SetChecker implements FindingChecker, TellsLosses {
         details.put("unexpected", unexpected.size());
         details.put("in some final reads only", contents.partial.size());
         details.put("final reads", contents.finals.size());
-        details.put("lost elements", Ranges.of(SetWitness.elements(contents.lost)));
-        details.put("recovered elements", Ranges.of(contents.recovered));
-        SetGaps gaps = contents.gaps();
+        details.put("lost elements", RangeFormat.of(SetWitness.elements(contents.lost)));
+        details.put("recovered elements", RangeFormat.of(contents.recovered));
+        IncompleteReaders gaps = contents.gaps();
         SetWitness witness = new SetWitness(contents.acknowledged.size(), contents.lost, unexpected, contents.finals);
         if (strict && !gaps.isEmpty()) {
             return new Finding(name(), Verdict.invalid(gaps.witness(witness)), details);
@@ -173,15 +173,16 @@ public final class SetChecker implements FindingChecker, TellsLosses {
         return new Finding(name(), withoutViolation(history, contents), details);
     }
 
-    private static Optional<String> remark(Contents contents, SetGaps gaps) {
+    private static Optional<String> remark(Contents contents, IncompleteReaders gaps) {
         if (!gaps.isEmpty()) {
             return Optional.of(
                     "final reads differ: " + gaps.summary() + "; that is allowed here, as a node may be behind");
         }
         return contents.undecided.isEmpty()
                 ? Optional.empty()
-                : Optional.of("final reads differ in " + Words.count(contents.undecided.size(), "element", "elements")
-                        + " (" + Ranges.of(contents.undecided)
+                : Optional.of("final reads differ in "
+                        + ExplanationFormat.count(contents.undecided.size(), "element", "elements")
+                        + " (" + RangeFormat.of(contents.undecided)
                         + "); that is allowed, as an add of unknown outcome may take effect at any time");
     }
 
@@ -203,10 +204,10 @@ public final class SetChecker implements FindingChecker, TellsLosses {
             if (read.function().equals("read")
                     && read.invokedRank() > contents.lastAcknowledged
                     && read.node() != null) {
-                silent.add(SetGaps.reader(read));
+                silent.add(IncompleteReaders.reader(read));
             }
         }
-        contents.finals.forEach(read -> silent.remove(SetGaps.reader(read)));
+        contents.finals.forEach(read -> silent.remove(IncompleteReaders.reader(read)));
         return silent;
     }
 
@@ -249,8 +250,8 @@ public final class SetChecker implements FindingChecker, TellsLosses {
             return contents;
         }
 
-        SetGaps gaps() {
-            return new SetGaps(partial, finals);
+        IncompleteReaders gaps() {
+            return new IncompleteReaders(partial, finals);
         }
 
         private void classify() {

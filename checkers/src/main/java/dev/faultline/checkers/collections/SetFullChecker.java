@@ -106,20 +106,20 @@ public final class SetFullChecker implements FindingChecker, TellsLosses {
     @Override
     public Finding find(History history) {
         return FindingChecker.unlessMalformed(
-                name(), () -> new Sorted(history, every, duplicates).finding(name(), fresh));
+                name(), () -> new Classification(history, every, duplicates).finding(name(), fresh));
     }
 
     @Override
     public Optional<Losses> losses(History history) {
         try {
-            return new Sorted(history, every, duplicates).losses();
+            return new Classification(history, every, duplicates).losses();
         } catch (MalformedOperation e) {
             return Optional.empty();
         }
     }
 
     /** The elements, grouped by their classification. */
-    private static final class Sorted {
+    private static final class Classification {
         private final SetTimelines set;
         private final Map<Fate, IntArrayList> byFate = new EnumMap<>(Fate.class);
         private final IntArrayList duplicated = new IntArrayList();
@@ -128,7 +128,7 @@ public final class SetFullChecker implements FindingChecker, TellsLosses {
         private int acknowledged;
         private int recovered;
 
-        Sorted(History history, boolean every, boolean duplicatesAllowed) {
+        Classification(History history, boolean every, boolean duplicatesAllowed) {
             this.duplicatesAllowed = duplicatesAllowed;
             this.set = SetTimelines.of(history);
             for (Fate fate : Fate.values()) {
@@ -166,11 +166,11 @@ public final class SetFullChecker implements FindingChecker, TellsLosses {
             details.put("recovered", recovered);
             details.put("reads", set.reads());
             details.put("final reads", finals.size());
-            details.put("lost elements", Ranges.of(set.elements(lost)));
-            details.put("missing elements", Ranges.of(set.elements(missing)));
-            details.put("duplicated elements", Ranges.of(set.elements(duplicated)));
-            details.put("stale elements", Ranges.of(set.elements(stale)));
-            details.put("never read elements", Ranges.of(set.elements(of(Fate.NEVER_READ))));
+            details.put("lost elements", RangeFormat.of(set.elements(lost)));
+            details.put("missing elements", RangeFormat.of(set.elements(missing)));
+            details.put("duplicated elements", RangeFormat.of(set.elements(duplicated)));
+            details.put("stale elements", RangeFormat.of(set.elements(stale)));
+            details.put("never read elements", RangeFormat.of(set.elements(of(Fate.NEVER_READ))));
             if (set.isTimed()) {
                 putLatencies(details);
             }

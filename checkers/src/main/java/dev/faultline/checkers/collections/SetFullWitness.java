@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param known the number of elements that were known to be present at some time
  * @param stale the stale elements that count as violations; empty if staleness is allowed
  */
-record SetFullWitness(SetTimelines set, int known, IntList lost, Lacks missing, IntList duplicated, IntList stale)
+record SetFullWitness(
+        SetTimelines set, int known, IntList lost, MissingElements missing, IntList duplicated, IntList stale)
         implements Witness, Evidence.Source {
     private static final int SHOWN_MAX = 3;
 
@@ -38,24 +39,24 @@ record SetFullWitness(SetTimelines set, int known, IntList lost, Lacks missing, 
     public String summary() {
         List<String> parts = new ArrayList<>();
         if (!lost.isEmpty()) {
-            parts.add(Words.lost(lost.size(), known, "", "element", Ranges.of(set.elements(lost))));
+            parts.add(ExplanationFormat.lost(lost.size(), known, "", "element", RangeFormat.of(set.elements(lost))));
         }
         if (!missing.elements().isEmpty()) {
             parts.add("missing from a final read, though other reads had "
                     + (missing.elements().size() == 1 ? "it: " : "them: ")
-                    + Ranges.of(set.elements(missing.elements())));
+                    + RangeFormat.of(set.elements(missing.elements())));
         }
         if (!duplicated.isEmpty()) {
-            parts.add("more than once in one read: " + Ranges.of(set.elements(duplicated)));
+            parts.add("more than once in one read: " + RangeFormat.of(set.elements(duplicated)));
         }
         List<@Nullable Object> unexpected = new ArrayList<>(set.unexpected().keySet());
         if (!unexpected.isEmpty()) {
             parts.add("read, although no client had added " + (unexpected.size() == 1 ? "it: " : "them: ")
-                    + Ranges.of(unexpected));
+                    + RangeFormat.of(unexpected));
         }
         if (!stale.isEmpty()) {
             parts.add("missing from a read that began when " + (stale.size() == 1 ? "it was" : "they were")
-                    + " known to be in the set: " + Ranges.of(set.elements(stale)));
+                    + " known to be in the set: " + RangeFormat.of(set.elements(stale)));
         }
         return String.join("; ", parts);
     }
@@ -70,25 +71,25 @@ record SetFullWitness(SetTimelines set, int known, IntList lost, Lacks missing, 
             int last = lost.getInt(lost.size() - 1);
             lines.add("the last lost element: " + known(set, last));
             List<Operation> adds = lost.intStream().mapToObj(set::add).toList();
-            if (Words.areOnSeveralNodes(
+            if (ExplanationFormat.areOnSeveralNodes(
                     Stream.concat(adds.stream(), set.latestFirst().mapToObj(set::outline)))) {
-                lines.add("they had been added on " + Words.byNode(adds));
+                lines.add("they had been added on " + ExplanationFormat.byNode(adds));
             }
         }
         missing.elements().intStream().limit(SHOWN_MAX).forEach(element -> lines.add(absence(element)));
         duplicated.intStream().limit(SHOWN_MAX).forEach(element -> {
             Operation read = set.operation(set.twiceBy(element));
-            lines.add(Words.who(read) + " found " + Edn.print(set.element(element)) + " in "
-                    + Words.count(times(read, set.element(element))) + " places of one read"
-                    + Words.at(" at ", read.completedAt()));
+            lines.add(ExplanationFormat.who(read) + " found " + Edn.print(set.element(element)) + " in "
+                    + ExplanationFormat.count(times(read, set.element(element))) + " places of one read"
+                    + ExplanationFormat.at(" at ", read.completedAt()));
         });
         if (!duplicated.isEmpty() && lost.isEmpty() && set.unexpected().isEmpty()) {
             lines.add(Duplicates.ADVICE);
         }
         set.unexpected().entrySet().stream().limit(SHOWN_MAX).forEach(unexpected -> {
             Operation read = set.operation(unexpected.getValue());
-            lines.add(
-                    Words.who(read) + " read " + Edn.print(unexpected.getKey()) + Words.at(" at ", read.completedAt()));
+            lines.add(ExplanationFormat.who(read) + " read " + Edn.print(unexpected.getKey())
+                    + ExplanationFormat.at(" at ", read.completedAt()));
         });
         stale.intStream().limit(SHOWN_MAX).forEach(element -> lines.add(staleness(set, element)));
         return lines;
@@ -108,26 +109,29 @@ record SetFullWitness(SetTimelines set, int known, IntList lost, Lacks missing, 
                 known(set, element),
                 set.seenBy(element) < 0
                         ? "no read ever returned it"
-                        : "the last read that returned it was by " + Words.who(set.operation(last))
-                                + Words.at(" and ended at ", set.operation(last).completedAt()),
-                Words.all(after, "read", "reads") + " that began later "
+                        : "the last read that returned it was by " + ExplanationFormat.who(set.operation(last))
+                                + ExplanationFormat.at(
+                                        " and ended at ", set.operation(last).completedAt()),
+                ExplanationFormat.all(after, "read", "reads") + " that began later "
                         + (after == 1 ? "lacks it: it was by " : "lack it: the first was by ")
-                        + Words.who(next) + Words.at(" and began at ", next.invokedAt()),
+                        + ExplanationFormat.who(next) + ExplanationFormat.at(" and began at ", next.invokedAt()),
                 "no client had removed it, and it did not reappear before the end of the history");
     }
 
     private String absence(int element) {
         Operation read = set.operation(missing.by(element));
-        return known(set, element) + "; the final read of " + Words.who(read) + Words.at(" from ", read.invokedAt())
-                + Words.at(" to ", read.completedAt()) + " lacks it, but it was visible to "
+        return known(set, element) + "; the final read of " + ExplanationFormat.who(read)
+                + ExplanationFormat.at(" from ", read.invokedAt())
+                + ExplanationFormat.at(" to ", read.completedAt()) + " lacks it, but it was visible to "
                 + ended(set, set.seenBy(element));
     }
 
     /** Describes when an element became known, which read missed it, and which read saw it again. */
     static String staleness(SetTimelines set, int element) {
         Operation missed = set.operation(set.missedBy(element));
-        return known(set, element) + "; " + Words.who(missed) + " read without it"
-                + Words.at(" from ", missed.invokedAt()) + Words.at(" to ", missed.completedAt())
+        return known(set, element) + "; " + ExplanationFormat.who(missed) + " read without it"
+                + ExplanationFormat.at(" from ", missed.invokedAt())
+                + ExplanationFormat.at(" to ", missed.completedAt())
                 + ", and it was visible again to " + ended(set, set.seenBy(element));
     }
 
@@ -136,15 +140,15 @@ record SetFullWitness(SetTimelines set, int known, IntList lost, Lacks missing, 
         Operation add = set.add(element);
         int known = set.knownBy(element);
         boolean acknowledged = set.operation(known).invokedRank() == add.invokedRank();
-        return Words.who(add) + " added " + Edn.print(set.element(element))
+        return ExplanationFormat.who(add) + " added " + Edn.print(set.element(element))
                 + (acknowledged
-                        ? ", acknowledged" + Words.at(" at ", add.completedAt())
+                        ? ", acknowledged" + ExplanationFormat.at(" at ", add.completedAt())
                         : ", first seen by " + ended(set, known));
     }
 
     private static String ended(SetTimelines set, int op) {
         Operation operation = set.operation(op);
-        return Words.who(operation) + Words.at(" at ", operation.completedAt());
+        return ExplanationFormat.who(operation) + ExplanationFormat.at(" at ", operation.completedAt());
     }
 
     private static int times(Operation read, @Nullable Object element) {
@@ -194,7 +198,7 @@ record SetFullWitness(SetTimelines set, int known, IntList lost, Lacks missing, 
         int after = set.readsAfter(last);
         for (int place = 0; place < Math.min(after, MISSED_MAX); place++) {
             String more = place + 1 == MISSED_MAX && after > MISSED_MAX
-                    ? ", and so do " + Words.count(after - MISSED_MAX) + " later ones"
+                    ? ", and so do " + ExplanationFormat.count(after - MISSED_MAX) + " later ones"
                     : "";
             cited.add(Cited.symptom(set.readAfter(last, place), "lacks " + shown + more));
         }

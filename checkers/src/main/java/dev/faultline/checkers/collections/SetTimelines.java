@@ -43,7 +43,7 @@ final class SetTimelines {
     }
 
     private final Operations operations;
-    private final Answers answers;
+    private final ReadResults answers;
     private final ElementNumbers numbers = new ElementNumbers();
     private final IntArrayList addedBy = new IntArrayList();
     private final IntArrayList acknowledgedBy = new IntArrayList();
@@ -69,7 +69,7 @@ final class SetTimelines {
 
     private SetTimelines(Operations operations) {
         this.operations = operations;
-        this.answers = new Answers(operations);
+        this.answers = new ReadResults(operations);
         this.reads = classify();
         this.firstSeen = FilledArrays.ints(numbers.size(), NONE);
         this.lastSeen = FilledArrays.ints(numbers.size(), NONE);

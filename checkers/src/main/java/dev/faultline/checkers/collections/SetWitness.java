@@ -47,13 +47,14 @@ public record SetWitness(int acknowledged, List<Operation> lost, List<Unexpected
     public String summary() {
         List<String> parts = new ArrayList<>();
         if (!lost.isEmpty()) {
-            parts.add(Words.lost(lost.size(), acknowledged, "acknowledged", "element", Ranges.of(elements(lost))));
+            parts.add(ExplanationFormat.lost(
+                    lost.size(), acknowledged, "acknowledged", "element", RangeFormat.of(elements(lost))));
         }
         if (!unexpected.isEmpty()) {
             List<@Nullable Object> elements = new ArrayList<>();
             unexpected.forEach(u -> elements.add(u.element()));
             parts.add("read, although no client had added " + (elements.size() == 1 ? "it: " : "them: ")
-                    + Ranges.of(elements));
+                    + RangeFormat.of(elements));
         }
         return String.join("; ", parts);
     }
@@ -67,28 +68,29 @@ public record SetWitness(int acknowledged, List<Operation> lost, List<Unexpected
             } else {
                 lines.add(describe(lost.get(0)) + " (the first lost element); " + describe(lost.get(lost.size() - 1))
                         + " (the last lost element)");
-                if (Words.areOnSeveralNodes(Stream.concat(lost.stream(), finals.stream()))) {
-                    lines.add("the lost elements had been acknowledged by " + Words.byNode(lost));
+                if (ExplanationFormat.areOnSeveralNodes(Stream.concat(lost.stream(), finals.stream()))) {
+                    lines.add("the lost elements had been acknowledged by " + ExplanationFormat.byNode(lost));
                 }
             }
             Operation first = finals.get(0);
-            lines.add(Words.all(finals.size(), "final read", "final reads")
+            lines.add(ExplanationFormat.all(finals.size(), "final read", "final reads")
                     + (finals.size() == 1 ? " lacks " : " lack ")
                     + (lost.size() == 1 ? "the lost element" : "the lost elements")
                     + (finals.size() == 1 ? ": that read was by " : ": the first of these reads was by ")
-                    + Words.who(first) + Words.at(", began at ", first.invokedAt()) + " and has "
-                    + Words.count(size(first), "element", "elements"));
+                    + ExplanationFormat.who(first) + ExplanationFormat.at(", began at ", first.invokedAt())
+                    + " and has "
+                    + ExplanationFormat.count(size(first), "element", "elements"));
         }
         for (Unexpected u : unexpected.subList(0, Math.min(3, unexpected.size()))) {
-            lines.add(Words.who(u.read()) + " read " + Edn.print(u.element())
-                    + Words.at(" at ", u.read().completedAt()));
+            lines.add(ExplanationFormat.who(u.read()) + " read " + Edn.print(u.element())
+                    + ExplanationFormat.at(" at ", u.read().completedAt()));
         }
         return lines;
     }
 
     private static String describe(Operation add) {
-        return Words.who(add) + " added " + Edn.print(add.argument())
-                + Words.at(", acknowledged at ", add.completedAt());
+        return ExplanationFormat.who(add) + " added " + Edn.print(add.argument())
+                + ExplanationFormat.at(", acknowledged at ", add.completedAt());
     }
 
     private static int size(Operation read) {
@@ -101,8 +103,8 @@ public record SetWitness(int acknowledged, List<Operation> lost, List<Unexpected
         if (!lost.isEmpty()) {
             finals.stream()
                     .limit(FINALS_CITED)
-                    .forEach(read -> cited.add(
-                            Cited.symptom(read, "a final read, of " + Words.count(size(read), "element", "elements"))));
+                    .forEach(read -> cited.add(Cited.symptom(
+                            read, "a final read, of " + ExplanationFormat.count(size(read), "element", "elements"))));
         }
         lost.forEach(add -> cited.add(Cited.lost(add, "acknowledged, then lost: in no final read")));
         unexpected.forEach(u -> cited.add(

@@ -2,7 +2,7 @@ package dev.faultline.checkers.collections;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.DescribedWitness;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -68,15 +68,16 @@ final class StaleReads {
                 : returned == missing.size()
                         ? "an earlier read had returned"
                         : "had been acknowledged or returned before it began";
-        return new DescribedWitness(
-                "a read from " + SetGaps.reader(read) + " lacks " + Words.count(elements.size(), "element", "elements")
-                        + " (" + Ranges.of(elements) + ") that " + how,
+        return new PrecomputedWitness(
+                "a read from " + IncompleteReaders.reader(read) + " lacks "
+                        + ExplanationFormat.count(elements.size(), "element", "elements") + " ("
+                        + RangeFormat.of(elements) + ") that " + how,
                 List.of(
-                        Words.who(source)
+                        ExplanationFormat.who(source)
                                 + (isRead(source) ? " read " : " added ")
                                 + element
-                                + Words.at(" by ", source.completedAt()),
-                        Words.who(read) + " began a read" + Words.at(" at ", read.invokedAt())
+                                + ExplanationFormat.at(" by ", source.completedAt()),
+                        ExplanationFormat.who(read) + " began a read" + ExplanationFormat.at(" at ", read.invokedAt())
                                 + ", after that, and did not find it"),
                 List.of(
                         Cited.culprit(read, "a read that lacks " + element),

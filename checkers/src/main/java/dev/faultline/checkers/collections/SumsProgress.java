@@ -36,7 +36,7 @@ final class SumsProgress {
     }
 
     /** Adds a result. Callers must add results in invocation order. */
-    void shown(ShownSums sums) {
+    void shown(ReportedSums sums) {
         answers.add(new Answer(sums.read(), sums.reach(), sums.lagMillis()));
     }
 
@@ -90,11 +90,11 @@ final class SumsProgress {
                             "the sums moved backwards from offsets " + Edn.print(earlier.reach) + " to "
                                     + Edn.print(answer.reach),
                             List.of(
-                                    Words.who(earlier.read) + " read the sums of key " + ofKey.getKey()
+                                    ExplanationFormat.who(earlier.read) + " read the sums of key " + ofKey.getKey()
                                             + " below offset " + earlier.of(ofKey.getKey())
-                                            + Words.at(" at ", earlier.read.completedAt()),
-                                    "but " + Words.who(answer.read) + " began a read after that"
-                                            + Words.at(", at ", answer.read.invokedAt())
+                                            + ExplanationFormat.at(" at ", earlier.read.completedAt()),
+                                    "but " + ExplanationFormat.who(answer.read) + " began a read after that"
+                                            + ExplanationFormat.at(", at ", answer.read.invokedAt())
                                             + ", and got only the sums below offset " + answer.of(ofKey.getKey())),
                             Cited.context(earlier.read, "reached a higher offset"),
                             Cited.culprit(answer.read, "moved backwards")));

@@ -53,20 +53,20 @@ public final class TaskChecker implements FindingChecker, TellsLosses {
 
     @Override
     public Finding find(History history) {
-        return FindingChecker.unlessMalformed(name(), () -> new Judged(history.judged()).finding(name()));
+        return FindingChecker.unlessMalformed(name(), () -> new Analysis(history.judged()).finding(name()));
     }
 
     @Override
     public Optional<Losses> losses(History history) {
         try {
-            return new Judged(history.judged()).losses();
+            return new Analysis(history.judged()).losses();
         } catch (MalformedOperation e) {
             return Optional.empty();
         }
     }
 
     /** The first invocation and acknowledgement of a task's submissions, and what the lists showed of it. */
-    private static final class Known {
+    private static final class TaskHistory {
         int invokedRank = Integer.MAX_VALUE;
 
         @Nullable
@@ -78,13 +78,13 @@ public final class TaskChecker implements FindingChecker, TellsLosses {
     }
 
     /** The check of one history. */
-    private static final class Judged {
-        private final Map<@Nullable Object, Known> tasks = new LinkedHashMap<>();
+    private static final class Analysis {
+        private final Map<@Nullable Object, TaskHistory> tasks = new LinkedHashMap<>();
         private final List<Operation> acknowledged = new ArrayList<>();
         private final List<Operation> finals = new ArrayList<>();
         private final List<Breach> breaches = new ArrayList<>();
 
-        Judged(List<Operation> operations) {
+        Analysis(List<Operation> operations) {
             List<Operation> lists = new ArrayList<>();
             int lastAcknowledged = -1;
             for (Operation operation : operations) {
@@ -109,7 +109,7 @@ public final class TaskChecker implements FindingChecker, TellsLosses {
         }
 
         private void submitted(Operation submission) {
-            Known task = tasks.computeIfAbsent(submission.argument(), id -> new Known());
+            TaskHistory task = tasks.computeIfAbsent(submission.argument(), id -> new TaskHistory());
             task.invokedRank = Math.min(task.invokedRank, submission.invokedRank());
             Operation before = task.acknowledged;
             if (submission.isOk() && (before == null || submission.completedRank() < before.completedRank())) {
@@ -123,7 +123,7 @@ public final class TaskChecker implements FindingChecker, TellsLosses {
                 if (!(entry instanceof List<?> row && row.size() == 4 && row.get(2) instanceof Long effects)) {
                     throw new MalformedOperation(list + ": expected tasks as [id state effects node]");
                 }
-                Known task = tasks.computeIfAbsent(row.get(0), id -> new Known());
+                TaskHistory task = tasks.computeIfAbsent(row.get(0), id -> new TaskHistory());
                 if (task.invokedRank > list.completedRank()) {
                     breach(Kind.UNASKED, row.get(0), task, list);
                 } else if (listedEffects.merge(row.get(0), effects, Long::sum) > 1) {
@@ -134,7 +134,7 @@ public final class TaskChecker implements FindingChecker, TellsLosses {
             }
         }
 
-        private void breach(Kind kind, @Nullable Object id, Known task, Operation operation) {
+        private void breach(Kind kind, @Nullable Object id, TaskHistory task, Operation operation) {
             if (!task.breached) {
                 breaches.add(new Breach(kind, id, operation));
             }

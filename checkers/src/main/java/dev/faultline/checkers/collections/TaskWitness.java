@@ -71,8 +71,8 @@ public record TaskWitness(int acknowledged, List<Breach> breaches, List<Operatio
     public String summary() {
         return Arrays.stream(Kind.values())
                 .filter(kind -> !ids(kind).isEmpty())
-                .map(kind ->
-                        String.format(Locale.ROOT, "%,d %s: %s", ids(kind).size(), kind.words, Ranges.of(ids(kind))))
+                .map(kind -> String.format(
+                        Locale.ROOT, "%,d %s: %s", ids(kind).size(), kind.words, RangeFormat.of(ids(kind))))
                 .collect(Collectors.joining(
                         "; ", String.format(Locale.ROOT, "of %,d acknowledged tasks, ", acknowledged), ""));
     }
@@ -93,8 +93,8 @@ public record TaskWitness(int acknowledged, List<Breach> breaches, List<Operatio
 
     private String describe(Breach breach) {
         Operation operation = breach.operation;
-        String who = Words.who(operation);
-        String at = Words.at(" at ", operation.completedAt());
+        String who = ExplanationFormat.who(operation);
+        String at = ExplanationFormat.at(" at ", operation.completedAt());
         return switch (breach.kind) {
             case LOST, NEVER_DONE ->
                 who + " submitted " + Edn.print(breach.id) + ", acknowledged" + at + "; "

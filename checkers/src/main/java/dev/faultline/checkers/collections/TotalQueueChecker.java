@@ -80,14 +80,14 @@ public final class TotalQueueChecker implements FindingChecker, TellsLosses {
 
     @Override
     public Finding find(History history) {
-        return FindingChecker.unlessMalformed(name(), () -> decide(QueueFates.of(history, keepsUntilAck)));
+        return FindingChecker.unlessMalformed(name(), () -> decide(MessageAccounting.of(history, keepsUntilAck)));
     }
 
     /** Empty unless the fate of every acknowledged message is known. */
     @Override
     public Optional<Losses> losses(History history) {
         try {
-            QueueFates queue = QueueFates.of(history, keepsUntilAck);
+            MessageAccounting queue = MessageAccounting.of(history, keepsUntilAck);
             boolean known =
                     queue.stillQueued.isEmpty() && queue.perhapsTaken.isEmpty() && queue.perhapsDrained.isEmpty();
             return known && queue.acknowledged > 0
@@ -103,8 +103,8 @@ public final class TotalQueueChecker implements FindingChecker, TellsLosses {
         }
     }
 
-    private Finding decide(QueueFates queue) {
-        Overtaking overtaking = queue.overtaking();
+    private Finding decide(MessageAccounting queue) {
+        ReorderedMessages overtaking = queue.overtaking();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("acknowledged", queue.acknowledged);
         details.put("delivered", queue.deliveries());
@@ -118,20 +118,20 @@ public final class TotalQueueChecker implements FindingChecker, TellsLosses {
         details.put("recovered", queue.recovered.size());
         details.put("recovered messages", queue.format(queue.recovered));
         if (!queue.perhapsTaken.isEmpty()) {
-            String messages = Words.count(queue.perhapsTaken.size(), "missing message", "missing messages");
+            String messages = ExplanationFormat.count(queue.perhapsTaken.size(), "missing message", "missing messages");
             details.put(Finding.NOT_CHECKED, List.of(messages + " (dequeues that timed out can explain that)"));
         }
         return new Finding(name(), verdict(queue, overtaking), details);
     }
 
-    private Verdict verdict(QueueFates queue, Overtaking overtaking) {
+    private Verdict verdict(MessageAccounting queue, ReorderedMessages overtaking) {
         boolean isDuplicated = !redelivers && !queue.duplicated.isEmpty();
         // If a first delivery may be unrecorded, a redelivery says nothing about the original order.
         boolean isHidden = redelivers && queue.hasHiddenDeliveries();
         boolean isReordered = inOrder && overtaking.count() > 0 && !isHidden;
         if (!queue.lost.isEmpty() || !queue.unexpected.isEmpty() || isDuplicated || isReordered) {
             return Verdict.invalid(
-                    new TotalQueueWitness(queue, isDuplicated, isReordered ? overtaking : Overtaking.NOTHING));
+                    new TotalQueueWitness(queue, isDuplicated, isReordered ? overtaking : ReorderedMessages.NOTHING));
         }
         if (queue.acknowledged + queue.deliveries() == 0) {
             return Unknown.Kind.NOTHING_TESTED.because("no message was acknowledged or dequeued");
@@ -153,8 +153,8 @@ public final class TotalQueueChecker implements FindingChecker, TellsLosses {
                         + " afterwards");
     }
 
-    private static String missing(QueueFates queue, IntList enqueues) {
-        return Words.count(enqueues.size(), "acknowledged message", "acknowledged messages") + " ("
+    private static String missing(MessageAccounting queue, IntList enqueues) {
+        return ExplanationFormat.count(enqueues.size(), "acknowledged message", "acknowledged messages") + " ("
                 + queue.format(enqueues) + ")";
     }
 }

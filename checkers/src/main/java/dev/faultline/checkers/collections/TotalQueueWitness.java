@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 final class TotalQueueWitness implements Witness, Evidence.Source {
     private static final int SHOWN_MAX = 3;
 
-    private final QueueFates queue;
+    private final MessageAccounting queue;
 
     /** Enqueues whose messages are gone: those that are lost, and those that a dequeue of unknown outcome may have taken instead. */
     private final IntList gone;
 
     private final IntList duplicated;
-    private final Overtaking overtaking;
+    private final ReorderedMessages overtaking;
 
     /**
      * Creates a witness.
@@ -32,7 +32,7 @@ final class TotalQueueWitness implements Witness, Evidence.Source {
      * @param duplicates whether duplicate deliveries are violations
      * @param overtaking the reordered messages, if reordering is a violation
      */
-    TotalQueueWitness(QueueFates queue, boolean duplicates, Overtaking overtaking) {
+    TotalQueueWitness(MessageAccounting queue, boolean duplicates, ReorderedMessages overtaking) {
         this.queue = queue;
         this.gone = new IntArrayList(queue.lost);
         if (!queue.lost.isEmpty()) {
@@ -58,7 +58,7 @@ final class TotalQueueWitness implements Witness, Evidence.Source {
                     + queue.formatDeliveries(duplicated));
         }
         if (overtaking.count() > 0) {
-            parts.add(Words.count(overtaking.count(), "message", "messages")
+            parts.add(ExplanationFormat.count(overtaking.count(), "message", "messages")
                     + " left the queue out of order, the first is " + Edn.print(queue.message(overtaking.late())));
         }
         return String.join("; ", parts);
@@ -67,8 +67,8 @@ final class TotalQueueWitness implements Witness, Evidence.Source {
     private String loss() {
         int lost = queue.lost.size();
         return gone.size() == lost
-                ? Words.lost(lost, queue.acknowledged, "acknowledged", "message", queue.format(gone))
-                : "at least " + Words.count(lost) + " of " + Words.count(queue.acknowledged)
+                ? ExplanationFormat.lost(lost, queue.acknowledged, "acknowledged", "message", queue.format(gone))
+                : "at least " + ExplanationFormat.count(lost) + " of " + ExplanationFormat.count(queue.acknowledged)
                         + " acknowledged messages " + (lost == 1 ? "was" : "were") + " lost: "
                         + queue.format(gone) + ", of which dequeues of unknown outcome may have taken "
                         + queue.perhapsTaken.size();
@@ -80,9 +80,11 @@ final class TotalQueueWitness implements Witness, Evidence.Source {
         for (int enqueue : first(gone)) {
             Operation sent = queue.operations.operation(enqueue);
             Operation empty = queue.operations.operation(queue.emptyAfter(enqueue));
-            lines.add(Words.who(sent) + " enqueued " + Edn.print(queue.message(enqueue))
-                    + Words.at(", acknowledged at ", sent.completedAt()) + "; no client ever dequeued it, and "
-                    + Words.who(empty) + " found the queue empty" + Words.at(" at ", empty.completedAt()) + " ("
+            lines.add(ExplanationFormat.who(sent) + " enqueued " + Edn.print(queue.message(enqueue))
+                    + ExplanationFormat.at(", acknowledged at ", sent.completedAt())
+                    + "; no client ever dequeued it, and "
+                    + ExplanationFormat.who(empty) + " found the queue empty"
+                    + ExplanationFormat.at(" at ", empty.completedAt()) + " ("
                     + empty.function() + ")");
         }
         for (int delivery : first(queue.unexpected)) {
@@ -94,8 +96,10 @@ final class TotalQueueWitness implements Witness, Evidence.Source {
         if (overtaking.count() > 0) {
             Operation late = queue.operations.operation(overtaking.late());
             Operation early = queue.operations.operation(overtaking.early());
-            lines.add(Edn.print(early.argument()) + " had been acknowledged" + Words.at(" at ", early.completedAt())
-                    + " before " + Edn.print(late.argument()) + " was sent" + Words.at(" at ", late.invokedAt())
+            lines.add(Edn.print(early.argument()) + " had been acknowledged"
+                    + ExplanationFormat.at(" at ", early.completedAt())
+                    + " before " + Edn.print(late.argument()) + " was sent"
+                    + ExplanationFormat.at(" at ", late.invokedAt())
                     + ", but was dequeued after it");
         }
         return lines;
@@ -103,7 +107,8 @@ final class TotalQueueWitness implements Witness, Evidence.Source {
 
     private String describe(int delivery) {
         Operation to = queue.deliveredTo(delivery);
-        return Words.who(to) + " got " + Edn.print(queue.delivered(delivery)) + Words.at(" at ", to.completedAt());
+        return ExplanationFormat.who(to) + " got " + Edn.print(queue.delivered(delivery))
+                + ExplanationFormat.at(" at ", to.completedAt());
     }
 
     private static int[] first(IntList all) {

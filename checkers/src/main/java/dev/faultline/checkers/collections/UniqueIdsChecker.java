@@ -5,9 +5,9 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
-import dev.faultline.checkers.internal.DescribedWitness;
 import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.internal.FindingChecker;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -103,7 +103,7 @@ public final class UniqueIdsChecker implements FindingChecker {
             return new Finding(name, verdict, details);
         }
 
-        private DescribedWitness witness() {
+        private PrecomputedWitness witness() {
             List<@Nullable Object> ids = new ArrayList<>();
             List<String> lines = new ArrayList<>();
             List<Cited> cited = new ArrayList<>();
@@ -112,8 +112,10 @@ public final class UniqueIdsChecker implements FindingChecker {
                 Operation first = operations.operation(owners[operations.results()[op]]);
                 Operation second = operations.operation(op);
                 if (ids.size() < SHOWN_MAX) {
-                    lines.add(Words.who(first) + " got " + Edn.print(id) + Words.at(" at ", first.completedAt())
-                            + ", and " + Words.who(second) + " got it too" + Words.at(" at ", second.completedAt()));
+                    lines.add(ExplanationFormat.who(first) + " got " + Edn.print(id)
+                            + ExplanationFormat.at(" at ", first.completedAt()) + ", and "
+                            + ExplanationFormat.who(second) + " got it too"
+                            + ExplanationFormat.at(" at ", second.completedAt()));
                     cited.add(Cited.context(first, "got " + Edn.print(id) + " first"));
                 }
                 ids.add(id);
@@ -121,8 +123,8 @@ public final class UniqueIdsChecker implements FindingChecker {
             }
             String summary = again.size() == 1
                     ? "id " + Edn.print(ids.get(0)) + " was issued twice"
-                    : Words.count(again.size()) + " duplicate ids were issued: " + Ranges.of(ids);
-            return new DescribedWitness(
+                    : ExplanationFormat.count(again.size()) + " duplicate ids were issued: " + RangeFormat.of(ids);
+            return new PrecomputedWitness(
                     summary,
                     lines,
                     cited,

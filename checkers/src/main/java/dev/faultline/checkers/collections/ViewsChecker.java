@@ -48,11 +48,11 @@ public final class ViewsChecker implements FindingChecker {
 
     @Override
     public Finding find(History history) {
-        return FindingChecker.unlessMalformed(name(), () -> new Judged(history.judged()).finding(name()));
+        return FindingChecker.unlessMalformed(name(), () -> new Analysis(history.judged()).finding(name()));
     }
 
     /** The adds and removes of one member, in invocation order. */
-    private static final class Fate {
+    private static final class MemberHistory {
         final List<Operation> changes = new ArrayList<>();
         int removalBegun = Integer.MAX_VALUE;
 
@@ -79,14 +79,14 @@ public final class ViewsChecker implements FindingChecker {
     }
 
     /** The check of one history. */
-    private static final class Judged {
-        private final Map<Long, Fate> fates = new TreeMap<>();
+    private static final class Analysis {
+        private final Map<Long, MemberHistory> fates = new TreeMap<>();
         private final Map<String, Operation> last = new TreeMap<>();
         private final List<Breach> breaches = new ArrayList<>();
         private final Set<List<Object>> reported = new HashSet<>();
         private int answers;
 
-        Judged(List<Operation> operations) {
+        Analysis(List<Operation> operations) {
             List<Operation> views = new ArrayList<>();
             int lastAnswered = -1;
             for (Operation operation : operations) {
@@ -102,7 +102,7 @@ public final class ViewsChecker implements FindingChecker {
             answers = views.size();
             for (Operation view : views) {
                 for (Long member : members(view)) {
-                    Fate fate = fates.computeIfAbsent(member, number -> new Fate());
+                    MemberHistory fate = fates.computeIfAbsent(member, number -> new MemberHistory());
                     fate.initial |=
                             fate.changes.isEmpty() || (fate.changes.get(0).invokedRank() > view.completedRank());
                 }
@@ -112,7 +112,7 @@ public final class ViewsChecker implements FindingChecker {
             }
             last.values().removeIf(this::isOfNoMember);
             // A missing initial member is reported once, and then no longer checked.
-            Map<Long, Fate> initialMembers = new TreeMap<>(fates);
+            Map<Long, MemberHistory> initialMembers = new TreeMap<>(fates);
             initialMembers.values().removeIf(fate -> !fate.initial);
             views.forEach(view -> neverRemoved(view, initialMembers));
             last.values().forEach(this::inTheEnd);
@@ -122,7 +122,7 @@ public final class ViewsChecker implements FindingChecker {
             if (!(change.argument() instanceof Long node)) {
                 throw new MalformedOperation(change + ": expected add N, remove N or members");
             }
-            Fate fate = fates.computeIfAbsent(node, number -> new Fate());
+            MemberHistory fate = fates.computeIfAbsent(node, number -> new MemberHistory());
             switch (change.function()) {
                 case "add" -> fate.changes.add(change);
                 case "remove" -> {
@@ -148,11 +148,11 @@ public final class ViewsChecker implements FindingChecker {
             if (!digits.matches("\\d{1,9}")) {
                 return false;
             }
-            Fate fate = fates.get(Long.valueOf(digits));
+            MemberHistory fate = fates.get(Long.valueOf(digits));
             return fate != null && !fate.changes.isEmpty() && fate.mayBe(false);
         }
 
-        private void neverRemoved(Operation view, Map<Long, Fate> initialMembers) {
+        private void neverRemoved(Operation view, Map<Long, MemberHistory> initialMembers) {
             Collection<Long> members = members(view);
             initialMembers.entrySet().removeIf(entry -> {
                 boolean missing =

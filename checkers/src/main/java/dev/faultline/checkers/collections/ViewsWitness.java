@@ -67,11 +67,11 @@ public record ViewsWitness(List<Breach> breaches) implements Witness {
         Operation since = breach.since;
         String before = since == null
                 ? "no client had tried to remove " + breach.node
-                : Words.who(since) + " got an acknowledgement that it had "
+                : ExplanationFormat.who(since) + " got an acknowledgement that it had "
                         + (since.function().equals("add") ? "added " : "removed ") + breach.node
-                        + Words.at(" at ", since.completedAt());
-        return before + "; " + Words.who(breach.view) + " was answered " + Edn.print(breach.view.value())
-                + Words.at(" at ", breach.view.completedAt());
+                        + ExplanationFormat.at(" at ", since.completedAt());
+        return before + "; " + ExplanationFormat.who(breach.view) + " was answered " + Edn.print(breach.view.value())
+                + ExplanationFormat.at(" at ", breach.view.completedAt());
     }
 
     @Override

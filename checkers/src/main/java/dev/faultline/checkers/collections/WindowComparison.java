@@ -1,10 +1,10 @@
 package dev.faultline.checkers.collections;
 
-import dev.faultline.checkers.collections.ShownSums.Difference;
+import dev.faultline.checkers.collections.ReportedSums.Difference;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.DescribedWitness;
+import dev.faultline.checkers.internal.PrecomputedWitness;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Losses;
@@ -34,7 +34,7 @@ final class WindowComparison {
     WindowComparison(List<Operation> operations, Operation replay, long widthSeconds) {
         this.replay = replay;
         this.log = new ReplayedLog(
-                ShownSums.rows(replay, replay.result(), 5, "[[offset key id second amount] ...]"), widthSeconds);
+                ReportedSums.rows(replay, replay.result(), 5, "[[offset key id second amount] ...]"), widthSeconds);
         for (Operation operation : operations) {
             boolean inTime = operation.completedRank() < replay.invokedRank();
             answeredTooLate |=
@@ -43,7 +43,7 @@ final class WindowComparison {
                 case "send" -> sent(operation, inTime);
                 case "sums" -> {
                     if (inTime) {
-                        shown(ShownSums.of(operation));
+                        shown(ReportedSums.of(operation));
                     }
                 }
                 case "replay" -> {}
@@ -54,7 +54,7 @@ final class WindowComparison {
     }
 
     private void sent(Operation send, boolean acknowledgedInTime) {
-        List<Long> event = ShownSums.numbers(send, send.argument(), 4, "[key id second amount]");
+        List<Long> event = ReportedSums.numbers(send, send.argument(), 4, "[key id second amount]");
         if (sends.put(event, send) != null) {
             throw new MalformedOperation(send + ": expected an event that was not sent before");
         }
@@ -67,7 +67,7 @@ final class WindowComparison {
         }
     }
 
-    private void shown(ShownSums sums) {
+    private void shown(ReportedSums sums) {
         progress.shown(sums);
         if (!sums.differences(log).isEmpty()) {
             wrong.add(sums.read());
@@ -104,7 +104,7 @@ final class WindowComparison {
         }
         if (!surplus.isEmpty()) {
             return Verdict.invalid(Witness.of(
-                    "the log has " + Words.count(surplus.size(), "event", "events")
+                    "the log has " + ExplanationFormat.count(surplus.size(), "event", "events")
                             + " more often than sent, the first is " + Edn.print(surplus.get(0)),
                     explainSurplus(surplus.get(0)),
                     Cited.symptom(replay, "the replay")));
@@ -136,16 +136,19 @@ final class WindowComparison {
                                 + " that may have succeeded had begun by the end of the replay"
                         : describe(send),
                 "but " + replayed() + " has it at " + (offsets.size() == 1 ? "offset " : "the offsets ")
-                        + Ranges.of(offsets));
+                        + RangeFormat.of(offsets));
     }
 
     private static String describe(Operation send) {
-        return Words.who(send) + " sent " + Edn.print(send.argument())
-                + (send.isOk() ? Words.at(", acknowledged at ", send.completedAt()) : ", with unknown outcome");
+        return ExplanationFormat.who(send) + " sent " + Edn.print(send.argument())
+                + (send.isOk()
+                        ? ExplanationFormat.at(", acknowledged at ", send.completedAt())
+                        : ", with unknown outcome");
     }
 
     private String replayed() {
-        return "the log that " + Words.who(replay) + " replayed" + Words.at(" at ", replay.invokedAt());
+        return "the log that " + ExplanationFormat.who(replay) + " replayed"
+                + ExplanationFormat.at(" at ", replay.invokedAt());
     }
 
     private Verdict withoutViolation() {
@@ -161,29 +164,32 @@ final class WindowComparison {
     }
 
     private Witness wrongSums() {
-        ShownSums first = ShownSums.of(wrong.get(0));
-        ShownSums last = ShownSums.of(wrong.get(wrong.size() - 1));
+        ReportedSums first = ReportedSums.of(wrong.get(0));
+        ReportedSums last = ReportedSums.of(wrong.get(wrong.size() - 1));
         List<Difference> left = last.differences(log);
         long[] excess = left.stream()
                 .mapToLong(each -> each.shown().count() - each.replayed().count())
                 .toArray();
-        return new DescribedWitness(
-                "sums differ from a replay of the log in " + Words.count(wrong.size()) + " of "
-                        + Words.count(progress.answers(), "answer", "answers") + ": "
+        return new PrecomputedWitness(
+                "sums differ from a replay of the log in " + ExplanationFormat.count(wrong.size()) + " of "
+                        + ExplanationFormat.count(progress.answers(), "answer", "answers") + ": "
                         + first.differences(log).get(0),
                 List.of(
                         "The first wrong answer was returned"
-                                + Words.at(" at ", first.read().completedAt()) + ", for the events below offsets "
+                                + ExplanationFormat.at(" at ", first.read().completedAt())
+                                + ", for the events below offsets "
                                 + Edn.print(first.reach()) + ".",
-                        "The last such answer" + Words.at(" at ", last.read().completedAt()) + " is wrong in "
-                                + Words.count(left.size(), "window", "windows") + ", by "
-                                + Words.count(
+                        "The last such answer"
+                                + ExplanationFormat.at(" at ", last.read().completedAt()) + " is wrong in "
+                                + ExplanationFormat.count(left.size(), "window", "windows") + ", by "
+                                + ExplanationFormat.count(
                                         Arrays.stream(excess)
                                                 .filter(more -> more > 0)
                                                 .sum(),
                                         "event",
-                                        "events") + " too many and "
-                                + Words.count(-Arrays.stream(excess)
+                                        "events")
+                                + " too many and "
+                                + ExplanationFormat.count(-Arrays.stream(excess)
                                         .filter(more -> more < 0)
                                         .sum()) + " too few."),
                 List.of(Cited.culprit(first.read(), "the first sums that differ")),

@@ -62,7 +62,8 @@ record ElectionHistory(List<Beat> beats, List<Access> assignments, List<Access> 
     private void add(Operation operation) {
         switch (operation.function()) {
             case "heartbeat" -> beats.add(new Beat(operation, Heartbeat.of(operation.result())));
-            case "assign" -> assignments.add(new Access(operation, Plan.of(Parts.of(operation.argument()))));
+            case "assign" ->
+                assignments.add(new Access(operation, Plan.of(ElectionValueParser.of(operation.argument()))));
             case "read" -> reads.add(new Access(operation, Plan.of(operation.result())));
             case "join", "announce" -> {}
             default -> throw new MalformedOperation("expected one of announce, assign, heartbeat, join, read");

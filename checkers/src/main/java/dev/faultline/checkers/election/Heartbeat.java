@@ -42,13 +42,17 @@ public record Heartbeat(long candidate, @Nullable Long epoch, List<Long> candida
      * @throws MalformedOperation if the value has the wrong shape
      */
     public static Heartbeat of(@Nullable Object value) {
-        List<?> parts = Parts.of(value, 4);
-        List<News> news = Parts.of(parts.get(3)).stream()
-                .map(one -> Parts.of(one, 3))
-                .map(one -> new News(String.valueOf(one.get(0)), Parts.number(one.get(1)), Parts.number(one.get(2))))
+        List<?> parts = ElectionValueParser.of(value, 4);
+        List<News> news = ElectionValueParser.of(parts.get(3)).stream()
+                .map(one -> ElectionValueParser.of(one, 3))
+                .map(one -> new News(
+                        String.valueOf(one.get(0)),
+                        ElectionValueParser.number(one.get(1)),
+                        ElectionValueParser.number(one.get(2))))
                 .toList();
-        Long epoch = parts.get(1) == null ? null : Parts.number(parts.get(1));
-        return new Heartbeat(Parts.number(parts.get(0)), epoch, Parts.numbers(parts.get(2)), news);
+        Long epoch = parts.get(1) == null ? null : ElectionValueParser.number(parts.get(1));
+        return new Heartbeat(
+                ElectionValueParser.number(parts.get(0)), epoch, ElectionValueParser.numbers(parts.get(2)), news);
     }
 
     /** Returns the value to record in a history. */

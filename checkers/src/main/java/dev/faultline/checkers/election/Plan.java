@@ -31,8 +31,11 @@ public record Plan(long epoch, long serial, List<Long> workers) {
         if (value == null) {
             return NONE;
         }
-        List<?> parts = Parts.of(value, 3);
-        return new Plan(Parts.number(parts.get(0)), Parts.number(parts.get(1)), Parts.numbers(parts.get(2)));
+        List<?> parts = ElectionValueParser.of(value, 3);
+        return new Plan(
+                ElectionValueParser.number(parts.get(0)),
+                ElectionValueParser.number(parts.get(1)),
+                ElectionValueParser.numbers(parts.get(2)));
     }
 
     /** Returns the value to record in a history. */

@@ -67,7 +67,7 @@ public record Succession(boolean stalls) implements FindingChecker, TellsVacuity
                     "leaders",
                     election.leading().stream().map(Beat::epoch).distinct().count());
             details.put("assignments fenced off", fencedOff(history));
-            details.putAll(new Failovers(election).metrics());
+            details.putAll(new FailoverTimes(election).metrics());
             Verdict verdict = ofLeaders(election.leading())
                     .or(() -> ofPlans(election))
                     .<Verdict>map(Verdict::invalid)
@@ -113,11 +113,11 @@ public record Succession(boolean stalls) implements FindingChecker, TellsVacuity
         for (Beat beat : leading) {
             Beat first = firsts.computeIfAbsent(beat.epoch(), epoch -> beat);
             if (!first.isOfSameCandidate(beat)) {
-                return Optional.of(SuccessionWitness.twoLeaders(beat, first));
+                return Optional.of(ElectionWitness.twoLeaders(beat, first));
             }
         }
         return inversion(leading, Comparator.comparingLong(Beat::epoch), Beat::operation)
-                .map(found -> SuccessionWitness.twoLeaders(found.late(), found.newer()));
+                .map(found -> ElectionWitness.twoLeaders(found.late(), found.newer()));
     }
 
     private static Optional<Witness> ofPlans(ElectionHistory election) {
@@ -135,7 +135,7 @@ public record Succession(boolean stalls) implements FindingChecker, TellsVacuity
                     && source.plan().equals(read.plan())
                     && source.operation().invokedRank() < read.operation().completedRank();
             if (!known && !read.plan().equals(Plan.NONE)) {
-                return Optional.of(SuccessionWitness.phantomRead(read));
+                return Optional.of(ElectionWitness.phantomRead(read));
             }
             seen.add(read.plan());
         }
@@ -143,7 +143,7 @@ public record Succession(boolean stalls) implements FindingChecker, TellsVacuity
                 .filter(access -> access.operation().isOk() || seen.contains(access.plan()))
                 .toList();
         return inversion(certain, Comparator.comparing(Access::plan, Plan.OLDEST_FIRST), Access::operation)
-                .map(found -> SuccessionWitness.wentBack(found.late(), found.newer(), election));
+                .map(found -> ElectionWitness.wentBack(found.late(), found.newer(), election));
     }
 
     /** Two operations out of order: {@code newer} completed before {@code late} was invoked. */

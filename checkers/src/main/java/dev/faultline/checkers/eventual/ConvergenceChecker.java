@@ -104,27 +104,28 @@ public final class ConvergenceChecker implements FindingChecker {
     @Override
     public Finding find(History history) {
         return FindingChecker.unlessMalformed(name(), () -> {
-            Quiet quiet = Quiet.of(history);
-            List<FinalAnswers> keys = new ArrayList<>();
+            QuiescencePoint quiet = QuiescencePoint.of(history);
+            List<FinalReplicaReads> keys = new ArrayList<>();
             Linearizability.of(register).keyBy(keyBy).objects(history).forEach((key, operations) -> {
                 if (!isSkipped(key, operations)) {
-                    keys.add(FinalAnswers.of(key, operations, register, quiet, settlingNanos));
+                    keys.add(FinalReplicaReads.of(key, operations, register, quiet, settlingNanos));
                 }
             });
             return new Finding(name(), verdict(history, quiet, keys), details(keys));
         });
     }
 
-    private static Verdict verdict(History history, Quiet quiet, List<FinalAnswers> keys) {
-        List<FinalAnswers> wrong =
+    private static Verdict verdict(History history, QuiescencePoint quiet, List<FinalReplicaReads> keys) {
+        List<FinalReplicaReads> wrong =
                 keys.stream().filter(key -> key.breach() != null).toList();
         if (!wrong.isEmpty()) {
-            Event fault = Quiet.unhealed(history);
-            if (fault != null && wrong.stream().allMatch(key -> key.breach() != Breach.UNWRITTEN)) {
+            Event fault = QuiescencePoint.unhealed(history);
+            if (fault != null && wrong.stream().allMatch(key -> key.breach() != ConvergenceViolation.UNWRITTEN)) {
                 return Unknown.Kind.NO_FINAL_READ.because(ConvergenceWitness.summary(wrong.get(0))
                         + "; but the last fault, " + fault.function() + ", was still active");
             }
-            if (wrong.stream().allMatch(key -> key.breach() == Breach.DIFFERENT && key.mayHaveChanged())) {
+            if (wrong.stream()
+                    .allMatch(key -> key.breach() == ConvergenceViolation.DIFFERENT && key.mayHaveChanged())) {
                 return Unknown.Kind.UNKNOWN_OUTCOMES.because(ConvergenceWitness.summary(wrong.get(0))
                         + "; but a write of unknown outcome may have taken effect between the reads");
             }
@@ -134,7 +135,7 @@ public final class ConvergenceChecker implements FindingChecker {
                 .map(Operation::node)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toCollection(TreeSet::new));
-        Map<String, List<FinalAnswers>> undecided = keys.stream()
+        Map<String, List<FinalReplicaReads>> undecided = keys.stream()
                 .filter(key -> !key.undecided(nodes).isEmpty())
                 .collect(Collectors.groupingBy(key -> key.undecided(nodes), LinkedHashMap::new, Collectors.toList()));
         if (!undecided.isEmpty()) {
@@ -142,14 +143,14 @@ public final class ConvergenceChecker implements FindingChecker {
                     .map(cause -> Unknown.Kind.NO_FINAL_READ.because(describe(cause.getValue()) + cause.getKey()))
                     .toList());
         }
-        return keys.stream().anyMatch(FinalAnswers::isWritten)
+        return keys.stream().anyMatch(FinalReplicaReads::isWritten)
                 ? Verdict.valid()
                 : Unknown.Kind.NOTHING_TESTED.because("nothing was written, so the replicas had nothing to agree on");
     }
 
-    private static String describe(List<FinalAnswers> keys) {
+    private static String describe(List<FinalReplicaReads> keys) {
         return keys.size() == 1
-                ? Telling.ofKey(keys.get(0).key())
+                ? WitnessPhrases.ofKey(keys.get(0).key())
                 : String.format(
                         Locale.ROOT,
                         "%,d keys, such as %s: ",
@@ -157,25 +158,26 @@ public final class ConvergenceChecker implements FindingChecker {
                         keys.get(0).key());
     }
 
-    private static Map<String, Object> details(List<FinalAnswers> keys) {
+    private static Map<String, Object> details(List<FinalReplicaReads> keys) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("keys", keys.size());
-        details.put("keys that differ", count(keys, Breach.DIFFERENT));
-        details.put("keys with a lost write", count(keys, Breach.LOST));
-        details.put("keys with a value never written", count(keys, Breach.UNWRITTEN));
+        details.put("keys that differ", count(keys, ConvergenceViolation.DIFFERENT));
+        details.put("keys with a lost write", count(keys, ConvergenceViolation.LOST));
+        details.put("keys with a value never written", count(keys, ConvergenceViolation.UNWRITTEN));
         details.put(
-                "final reads", keys.stream().mapToInt(FinalAnswers::readCount).sum());
-        latest(keys, FinalAnswers::differedUntil)
+                "final reads",
+                keys.stream().mapToInt(FinalReplicaReads::readCount).sum());
+        latest(keys, FinalReplicaReads::differedUntil)
                 .ifPresent(nanos -> details.put("still differed after, ms", nanos / 1e6));
-        latest(keys, FinalAnswers::agreedBy).ifPresent(nanos -> details.put("all agreed after, ms", nanos / 1e6));
+        latest(keys, FinalReplicaReads::agreedBy).ifPresent(nanos -> details.put("all agreed after, ms", nanos / 1e6));
         return details;
     }
 
-    private static long count(List<FinalAnswers> keys, Breach breach) {
+    private static long count(List<FinalReplicaReads> keys, ConvergenceViolation breach) {
         return keys.stream().filter(key -> key.breach() == breach).count();
     }
 
-    private static OptionalLong latest(List<FinalAnswers> keys, Function<FinalAnswers, OptionalLong> time) {
+    private static OptionalLong latest(List<FinalReplicaReads> keys, Function<FinalReplicaReads, OptionalLong> time) {
         return keys.stream().map(time).flatMapToLong(OptionalLong::stream).max();
     }
 }

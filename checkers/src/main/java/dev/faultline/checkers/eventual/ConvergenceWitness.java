@@ -29,9 +29,9 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
     private static final int SHOWN_MAX = 4;
 
     private final int keys;
-    private final List<FinalAnswers> wrong;
-    private final FinalAnswers first;
-    private final Quiet quiet;
+    private final List<FinalReplicaReads> wrong;
+    private final FinalReplicaReads first;
+    private final QuiescencePoint quiet;
     private final History history;
 
     /**
@@ -40,10 +40,11 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
      * @param keys the total number of keys
      * @param wrong the keys with a violation; never empty
      */
-    ConvergenceWitness(int keys, List<FinalAnswers> wrong, Quiet quiet, History history) {
+    ConvergenceWitness(int keys, List<FinalReplicaReads> wrong, QuiescencePoint quiet, History history) {
         this.keys = keys;
         this.wrong = wrong.stream()
-                .sorted(Comparator.comparing(FinalAnswers::breach, Comparator.nullsLast(Comparator.naturalOrder())))
+                .sorted(Comparator.comparing(
+                        FinalReplicaReads::breach, Comparator.nullsLast(Comparator.naturalOrder())))
                 .toList();
         this.first = this.wrong.get(0);
         this.quiet = quiet;
@@ -58,17 +59,17 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
                         : String.format(Locale.ROOT, "; %,d of %,d keys are wrong", wrong.size(), keys));
     }
 
-    static String summary(FinalAnswers key) {
+    static String summary(FinalReplicaReads key) {
         String who = key.replicasByValue().entrySet().stream()
-                .map(entry -> Edn.print(entry.getKey()) + " at " + Telling.list(entry.getValue()))
+                .map(entry -> Edn.print(entry.getKey()) + " at " + WitnessPhrases.list(entry.getValue()))
                 .collect(Collectors.joining(", "));
         Operation newest = key.newest();
-        if (key.breach() == Breach.LOST && newest != null) {
-            return Telling.ofKey(key.key()) + "the acknowledged write of " + Edn.print(key.valueOf(newest)) + " by "
-                    + Telling.who(newest) + " is lost: the final value is " + who + ", which is older";
+        if (key.breach() == ConvergenceViolation.LOST && newest != null) {
+            return WitnessPhrases.ofKey(key.key()) + "the acknowledged write of " + Edn.print(key.valueOf(newest))
+                    + " by " + WitnessPhrases.who(newest) + " is lost: the final value is " + who + ", which is older";
         }
-        return Telling.ofKey(key.key())
-                + (key.breach() == Breach.DIFFERENT
+        return WitnessPhrases.ofKey(key.key())
+                + (key.breach() == ConvergenceViolation.DIFFERENT
                         ? "the replicas did not converge: "
                         : "a final read returned a value that was never written: ")
                 + who;
@@ -82,7 +83,7 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
                 .map(this::origin)
                 .forEach(lines::add);
         Operation newest = first.newest();
-        if (first.breach() == Breach.LOST && newest != null) {
+        if (first.breach() == ConvergenceViolation.LOST && newest != null) {
             lines.add(Edn.print(first.valueOf(newest)) + " was written after that: " + written(newest));
         }
         LongSummaryStatistics begun =
@@ -90,8 +91,8 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
         if (quiet.nanos() >= 0 && begun.getMin() >= 0) {
             Moment first = new Moment(begun.getMin() - quiet.nanos());
             Moment last = new Moment(begun.getMax() - quiet.nanos());
-            lines.add("the last write or fault was" + Telling.at(quiet.nanos()) + ", and the replicas were last read "
-                    + (first.equals(last) ? first : first.to(last)) + " later");
+            lines.add("the last write or fault was" + WitnessPhrases.at(quiet.nanos())
+                    + ", and the replicas were last read " + (first.equals(last) ? first : first.to(last)) + " later");
         }
         return lines;
     }
@@ -105,16 +106,16 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
                     + (first.mayBeLast(value) ? "" : ", and an acknowledged write began after that");
         }
         return failed(value)
-                .map(failed -> shown + " was only written by " + Telling.who(failed) + ", which failed"
-                        + Telling.at(failed.completedAt()))
+                .map(failed -> shown + " was only written by " + WitnessPhrases.who(failed) + ", which failed"
+                        + WitnessPhrases.at(failed.completedAt()))
                 .orElse(first.isWritten(value) ? shown + " was the initial value" : "no client wrote " + shown);
     }
 
     private static String written(Operation write) {
-        return Telling.who(write)
+        return WitnessPhrases.who(write)
                 + (write.isOk()
-                        ? ", acknowledged" + Telling.at(write.completedAt())
-                        : ", with an unknown outcome" + Telling.at(write.completedAt()));
+                        ? ", acknowledged" + WitnessPhrases.at(write.completedAt())
+                        : ", with an unknown outcome" + WitnessPhrases.at(write.completedAt()));
     }
 
     /** Finds a failed write of the value. The write's argument may include a key. */
@@ -135,14 +136,14 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
     public List<Cited> cited() {
         List<Cited> cited = new ArrayList<>();
         Operation newest = first.newest();
-        if (first.breach() == Breach.LOST && newest != null) {
+        if (first.breach() == ConvergenceViolation.LOST && newest != null) {
             cited.add(Cited.lost(newest, "acknowledged, then lost"));
         }
         first.replicasByValue().keySet().forEach(value -> {
             Operation write = first.writeOf(value);
             if (write != null) {
                 cited.add(
-                        first.breach() == Breach.DIFFERENT && first.mayBeLast(value)
+                        first.breach() == ConvergenceViolation.DIFFERENT && first.mayBeLast(value)
                                 ? Cited.lost(write, "did not reach every replica")
                                 : Cited.context(write, "older, but still stored"));
             }
@@ -150,14 +151,14 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
         first.last()
                 .forEach(read -> cited.add(
                         first.isWritten(read.value())
-                                ? Cited.symptom(read, "the last read of " + FinalAnswers.replica(read))
+                                ? Cited.symptom(read, "the last read of " + FinalReplicaReads.replica(read))
                                 : Cited.culprit(read, "returned a value that was never written")));
         return cited;
     }
 
     @Override
     public List<Evidence> evidence() {
-        if (first.breach() != Breach.DIFFERENT) {
+        if (first.breach() != ConvergenceViolation.DIFFERENT) {
             return List.of();
         }
         List<Operation> last = first.last();
@@ -181,10 +182,10 @@ final class ConvergenceWitness implements Witness, Evidence.Source {
     public Map<String, Object> toData() {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("keys", keys);
-        data.put("wrong", wrong.stream().map(FinalAnswers::key).toList());
+        data.put("wrong", wrong.stream().map(FinalReplicaReads::key).toList());
         data.put("breach", String.valueOf(first.breach()).toLowerCase(Locale.ROOT));
         Map<String, Object> replicas = new LinkedHashMap<>();
-        first.last().forEach(read -> replicas.put(FinalAnswers.replica(read), Edn.print(read.value())));
+        first.last().forEach(read -> replicas.put(FinalReplicaReads.replica(read), Edn.print(read.value())));
         data.put("replicas", replicas);
         return data;
     }

@@ -23,14 +23,20 @@ import org.jspecify.annotations.Nullable;
  * @param certain whether those values are known to be newer
  */
 record LagWitness(
-        String key, Versions versions, int allowed, Clusters clusters, int old, List<Integer> newer, boolean certain)
+        String key,
+        KAtomicityBounds versions,
+        int allowed,
+        ValueClusters clusters,
+        int old,
+        List<Integer> newer,
+        boolean certain)
         implements Witness {
     /** The maximum number of a chunk's values to compare. */
     private static final int COMPARED_MAX = 1_000;
 
     private static final int SHOWN_MAX = 4;
 
-    static LagWitness of(String key, Versions versions, int allowed, Clusters clusters, int[] chunk) {
+    static LagWitness of(String key, KAtomicityBounds versions, int allowed, ValueClusters clusters, int[] chunk) {
         int[] compared = Arrays.copyOf(chunk, Math.min(chunk.length, COMPARED_MAX));
         int old = compared[0];
         List<Integer> newer = List.of();
@@ -61,7 +67,7 @@ record LagWitness(
     }
 
     private @Nullable Operation operation(int number) {
-        return number == Clusters.NONE ? null : clusters.operations.operation(number);
+        return number == ValueClusters.NONE ? null : clusters.operations.operation(number);
     }
 
     private Operation lateRead() {
@@ -70,10 +76,10 @@ record LagWitness(
 
     @Override
     public String summary() {
-        String found = Telling.who(lateRead()) + " read " + shown(old);
-        String others =
-                Telling.list(newer.stream().limit(SHOWN_MAX).map(this::shown).toList());
-        return Telling.ofKey(key) + found
+        String found = WitnessPhrases.who(lateRead()) + " read " + shown(old);
+        String others = WitnessPhrases.list(
+                newer.stream().limit(SHOWN_MAX).map(this::shown).toList());
+        return WitnessPhrases.ofKey(key) + found
                 + (certain
                         ? ", although newer values had been visible: " + others
                         : " after " + others
@@ -91,15 +97,15 @@ record LagWitness(
         List<String> lines = new ArrayList<>();
         lines.add(presence(old));
         newer.stream().limit(SHOWN_MAX).map(this::presence).forEach(lines::add);
-        lines.add("after that " + Telling.who(lateRead()) + " began a read"
-                + Telling.at(lateRead().invokedAt()) + ", which returned " + shown(old));
+        lines.add("after that " + WitnessPhrases.who(lateRead()) + " began a read"
+                + WitnessPhrases.at(lateRead().invokedAt()) + ", which returned " + shown(old));
         if (!certain) {
             newer.stream()
                     .filter(value -> clusters.isForward(value))
                     .limit(1)
                     .map(value -> clusters.operations.operation(clusters.neededBy[value]))
-                    .forEach(read -> lines.add("and " + Telling.who(read) + " began a read"
-                            + Telling.at(read.invokedAt()) + ", which returned " + Edn.print(read.value())));
+                    .forEach(read -> lines.add("and " + WitnessPhrases.who(read) + " began a read"
+                            + WitnessPhrases.at(read.invokedAt()) + ", which returned " + Edn.print(read.value())));
         }
         return lines;
     }
@@ -109,8 +115,9 @@ record LagWitness(
         if (by == null) {
             return shown(value) + " was the initial value";
         }
-        return shown(value) + " was already visible once " + Telling.who(by)
-                + (by.function().equals("read") ? " had read it" : " had written it") + Telling.at(by.completedAt());
+        return shown(value) + " was already visible once " + WitnessPhrases.who(by)
+                + (by.function().equals("read") ? " had read it" : " had written it")
+                + WitnessPhrases.at(by.completedAt());
     }
 
     @Override

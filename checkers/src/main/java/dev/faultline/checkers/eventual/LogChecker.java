@@ -115,9 +115,9 @@ public final class LogChecker implements FindingChecker, TellsLosses {
         return tryDecide(history).losses();
     }
 
-    private record Judged(Finding finding, Optional<Losses> losses) {}
+    private record CheckResult(Finding finding, Optional<Losses> losses) {}
 
-    private Judged tryDecide(History history) {
+    private CheckResult tryDecide(History history) {
         try {
             return decide(history);
         } catch (MalformedOperation e) {
@@ -125,18 +125,19 @@ public final class LogChecker implements FindingChecker, TellsLosses {
         }
     }
 
-    private Judged unknown(Unknown.Kind kind, String cause) {
-        return new Judged(new Finding(name(), kind.because(cause), Map.of()), Optional.empty());
+    private CheckResult unknown(Unknown.Kind kind, String cause) {
+        return new CheckResult(new Finding(name(), kind.because(cause), Map.of()), Optional.empty());
     }
 
-    private Judged decide(History history) {
+    private CheckResult decide(History history) {
         List<Operation> operations = history.operations();
         if (operations.isEmpty()) {
             return unknown(Unknown.Kind.NOTHING_TESTED, "the history is empty");
         }
-        LogBreaches breaches = new LogBreaches();
-        Logs logs = Logs.of(operations, breaches);
-        Consumers consumers = Consumers.follow(history, logs, breaches, demands.contains(Demand.SUBSCRIBERS_STAY));
+        LogViolations breaches = new LogViolations();
+        LogReconstruction logs = LogReconstruction.of(operations, breaches);
+        ConsumerPositions consumers =
+                ConsumerPositions.follow(history, logs, breaches, demands.contains(Demand.SUBSCRIBERS_STAY));
         LostMessages lost = new LostMessages(
                 history,
                 demands.contains(Demand.KEEPS_UNTIL_TOLD) ? new IntArrayList() : consumers.abandoned(),
@@ -164,7 +165,7 @@ public final class LogChecker implements FindingChecker, TellsLosses {
         if (verdict instanceof Valid && !mayLose) {
             unseen.remark().ifPresent(remark -> details.put(Finding.REMARK, remark));
         }
-        return new Judged(new Finding(name(), verdict, details), lost.losses());
+        return new CheckResult(new Finding(name(), verdict, details), lost.losses());
     }
 
     private Optional<Verdict> inconclusive(List<Operation> operations, long polled, int unseen) {
@@ -186,7 +187,7 @@ public final class LogChecker implements FindingChecker, TellsLosses {
                 : Optional.empty();
     }
 
-    private Verdict verdict(LogBreaches breaches, Optional<Verdict> unknown) {
+    private Verdict verdict(LogViolations breaches, Optional<Verdict> unknown) {
         List<LogAnomaly> found = Arrays.stream(LogAnomaly.values())
                 .filter(anomaly -> breaches.count(anomaly) > 0 && !allowed.contains(anomaly))
                 .toList();

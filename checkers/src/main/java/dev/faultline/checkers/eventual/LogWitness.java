@@ -12,16 +12,16 @@ import java.util.stream.Collectors;
 
 /** Explains the most severe log anomaly in detail, and summarizes the first case of each other one. */
 final class LogWitness implements Witness {
-    private final LogBreaches breaches;
+    private final LogViolations breaches;
     private final List<LogAnomaly> found;
-    private final List<LogBreach> first;
+    private final List<LogViolation> first;
 
     /**
      * Creates a witness.
      *
      * @param found the anomalies, most severe first; never empty
      */
-    LogWitness(LogBreaches breaches, List<LogAnomaly> found) {
+    LogWitness(LogViolations breaches, List<LogAnomaly> found) {
         this.breaches = breaches;
         this.found = found;
         this.first = found.stream()

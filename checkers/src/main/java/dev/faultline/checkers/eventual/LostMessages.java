@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 final class LostMessages {
     private final List<Operation> operations;
-    private final LogBreaches breaches;
+    private final LogViolations breaches;
 
     /** For the crashed polls in invocation order: their invocation ranks, and the running maximum of their ends. */
     private final int[] begun;
@@ -51,7 +51,7 @@ final class LostMessages {
      *
      * @param crashed the polls of unknown outcome
      */
-    LostMessages(History history, IntArrayList crashed, LogBreaches breaches) {
+    LostMessages(History history, IntArrayList crashed, LogViolations breaches) {
         this.operations = history.operations();
         this.breaches = breaches;
         this.begun = new int[crashed.size()];
@@ -129,8 +129,8 @@ final class LostMessages {
         breaches.add(
                 LogAnomaly.LOST_WRITE,
                 () -> acknowledgedBefore
-                        ? LogBreach.gone(log, message, send, read)
-                        : LogBreach.undone(log, message, send, shown, operations.get(shown.shownBy), read));
+                        ? LogViolation.gone(log, message, send, read)
+                        : LogViolation.undone(log, message, send, shown, operations.get(shown.shownBy), read));
         return true;
     }
 
@@ -139,19 +139,19 @@ final class LostMessages {
             return;
         }
         Operation send = operations.get(message.sentBy);
-        boolean behind = message.offset != LogSteps.NO_OFFSET && message.offset < log.highest;
+        boolean behind = message.offset != LogOperationParser.NO_OFFSET && message.offset < log.highest;
         if (!behind || isTaken(message, gaps[log.index(message.offset)])) {
             unseen++;
         } else if (message.readBy != PartitionLog.NONE) {
             breaches.add(
                     LogAnomaly.POLL_SKIP,
-                    () -> LogBreach.passedOver(
+                    () -> LogViolation.passedOver(
                             log, message, operations.get(log.highestBy), operations.get(message.readBy)));
         } else {
             reported.set(message.sentBy);
             lost.set(message.sentBy);
             breaches.add(
-                    LogAnomaly.LOST_WRITE, () -> LogBreach.lost(log, message, send, operations.get(log.highestBy)));
+                    LogAnomaly.LOST_WRITE, () -> LogViolation.lost(log, message, send, operations.get(log.highestBy)));
         }
     }
 

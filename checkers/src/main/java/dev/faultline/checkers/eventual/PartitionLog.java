@@ -17,7 +17,7 @@ final class PartitionLog {
     final Object key;
 
     /** The greatest offset that a poll returned, and that poll. */
-    long highest = LogSteps.NO_OFFSET;
+    long highest = LogOperationParser.NO_OFFSET;
 
     int highestBy = NONE;
 
@@ -62,7 +62,7 @@ final class PartitionLog {
         int polls;
 
         /** The offset at which the message was first seen, and the operation that saw it. */
-        long offset = LogSteps.NO_OFFSET;
+        long offset = LogOperationParser.NO_OFFSET;
 
         int placedBy = NONE;
         boolean duplicated;

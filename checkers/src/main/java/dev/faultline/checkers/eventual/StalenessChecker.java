@@ -88,17 +88,17 @@ public final class StalenessChecker implements FindingChecker, TellsVacuity {
         try {
             Map<String, List<Operation>> objects =
                     Linearizability.of(register).keyBy(keyBy).objects(history);
-            Freshness freshness = new Freshness();
-            VersionSearch.Steps steps = new VersionSearch.Steps(STEPS_MAX);
+            ReadStaleness freshness = new ReadStaleness();
+            KAtomicitySearch.Steps steps = new KAtomicitySearch.Steps(STEPS_MAX);
             List<Verdict> verdicts = new ArrayList<>();
-            Versions max = new Versions(1, 1);
+            KAtomicityBounds max = new KAtomicityBounds(1, 1);
             for (Map.Entry<String, List<Operation>> object : objects.entrySet()) {
-                Clusters clusters = new Clusters(Operations.of(object.getValue()), register);
-                if (clusters.unexplained != Clusters.NONE) {
+                ValueClusters clusters = new ValueClusters(Operations.of(object.getValue()), register);
+                if (clusters.unexplained != ValueClusters.NONE) {
                     verdicts.add(Verdict.invalid(unwritten(object.getKey(), clusters)));
                     continue;
                 }
-                Lag lag = Lag.of(clusters, allowed, steps);
+                ReadLag lag = ReadLag.of(clusters, allowed, steps);
                 verdicts.add(lag.verdict(object.getKey(), allowed));
                 max = max.or(lag.versions());
                 freshness.add(clusters);
@@ -117,11 +117,11 @@ public final class StalenessChecker implements FindingChecker, TellsVacuity {
         return Linearizability.of(register).keyBy(keyBy).vacuity(history);
     }
 
-    private static Witness unwritten(String key, Clusters clusters) {
+    private static Witness unwritten(String key, ValueClusters clusters) {
         Operation read = clusters.operations.operation(clusters.unexplained);
         return Witness.of(
-                Telling.ofKey(key) + Telling.who(read) + " " + read.call() + Telling.at(read.completedAt())
-                        + ", which no client had written by then",
+                WitnessPhrases.ofKey(key) + WitnessPhrases.who(read) + " " + read.call()
+                        + WitnessPhrases.at(read.completedAt()) + ", which no client had written by then",
                 Cited.culprit(read, "returned a value that no client had written"));
     }
 }

@@ -22,7 +22,7 @@ final class UnseenMessages {
     private int overdue;
 
     /** @param drained by key, the latest rank at which a consumer began its last poll and got nothing */
-    UnseenMessages(List<Operation> operations, Logs logs, ToIntFunction<Object> drained) {
+    UnseenMessages(List<Operation> operations, LogReconstruction logs, ToIntFunction<Object> drained) {
         for (PartitionLog log : logs.all()) {
             int polledAt = drained.applyAsInt(log.key);
             for (Message message : log.messages()) {

@@ -79,7 +79,7 @@ public final class Explainer<S extends Model<S>> {
 
     /** Explains a violation without its history, and therefore without notes on weaker models. */
     public Explanation explain(LinearizabilityWitness witness) {
-        return Explanation.of(witness, new Frontier<>(model, witness).paths());
+        return Explanation.of(witness, new FinalPathSearch<>(model, witness).paths());
     }
 
     private static String sequential(Verdict verdict) {

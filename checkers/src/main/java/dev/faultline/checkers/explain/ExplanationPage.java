@@ -1,13 +1,13 @@
 package dev.faultline.checkers.explain;
 
-import dev.faultline.checkers.explain.internal.CitedPicture;
-import dev.faultline.checkers.explain.internal.OrderPicture;
+import dev.faultline.checkers.explain.internal.CitedOperationsPicture;
+import dev.faultline.checkers.explain.internal.LinearizabilityPicture;
 import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Fold;
 import dev.faultline.checkers.explain.internal.Picture.Line;
 import dev.faultline.checkers.explain.internal.PictureHtml;
 import dev.faultline.checkers.explain.internal.PictureText;
-import dev.faultline.checkers.explain.internal.Scene;
+import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.Evidence.Citation;
@@ -28,8 +28,8 @@ public final class ExplanationPage {
     /** The page; faults that were active are drawn as bands behind the operations. */
     public static String html(Explanation explanation, List<FaultBand> faults) {
         LinearizabilityWitness witness = explanation.witness();
-        List<Scene.Fault> bands = faults.stream()
-                .map(band -> new Scene.Fault(
+        List<ViolationContext.Fault> bands = faults.stream()
+                .map(band -> new ViolationContext.Fault(
                         band.label(),
                         "",
                         false,
@@ -45,7 +45,7 @@ public final class ExplanationPage {
         Stream.of(witness.prefix(), witness.core(), List.of(witness.misfit()))
                 .flatMap(List::stream)
                 .forEach(op -> byRank.put(op.invokedRank(), op));
-        Scene scene = Scene.of(List.copyOf(byRank.values()), witness.core(), bands);
+        ViolationContext scene = ViolationContext.of(List.copyOf(byRank.values()), witness.core(), bands);
         long badOp = witness.misfit().invokedRank();
         List<Long> core = Evidence.ranks(witness.core());
 
@@ -56,17 +56,17 @@ public final class ExplanationPage {
         words.addAll(explanation.notes());
         words.removeIf(String::isEmpty);
         List<Fold> folds = new ArrayList<>(List.of(Fold.of("In the checker’s words", words)));
-        folds.add(CitedPicture.list(
+        folds.add(CitedOperationsPicture.list(
                 scene,
                 core.stream().map(id -> new Citation(id, "", id == badOp)).toList(),
                 Map.of()));
         explanation.finalPaths().forEach(path -> folds.add(order(scene, path, badOp)));
-        Picture picture = new OrderPicture(scene, witness.key(), badOp)
+        Picture picture = new LinearizabilityPicture(scene, witness.key(), badOp)
                 .of(core, witness.deadEnd(), List.of(explanation.coreSentence()));
         return PictureHtml.page("Not linearizable", List.of(picture.with(folds)));
     }
 
-    private static Fold order(Scene scene, FinalPath path, long badOp) {
+    private static Fold order(ViolationContext scene, FinalPath path, long badOp) {
         List<Line> lines = new ArrayList<>();
         if (path.skipped() > 0) {
             lines.add(Line.of(

@@ -72,14 +72,14 @@ public final class FilesChecker implements Checker, TellsLosses {
     @Override
     public Verdict check(History history) {
         try {
-            return verdict(Directory.allOf(history));
+            return verdict(DirectoryHistory.allOf(history));
         } catch (MalformedOperation e) {
             return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
         }
     }
 
-    private Verdict verdict(List<Directory> directories) {
-        List<Breach> breaches = breaches(directories);
+    private Verdict verdict(List<DirectoryHistory> directories) {
+        List<FileViolation> breaches = breaches(directories);
         Losses losses = losses(directories, breaches);
         if (!breaches.isEmpty()) {
             return Verdict.invalid(new FilesWitness(breaches, losses));
@@ -96,7 +96,7 @@ public final class FilesChecker implements Checker, TellsLosses {
     @Override
     public Optional<Losses> losses(History history) {
         try {
-            List<Directory> directories = Directory.allOf(history);
+            List<DirectoryHistory> directories = DirectoryHistory.allOf(history);
             return Optional.of(losses(directories, breaches(directories)))
                     .filter(losses -> !losses.told().isEmpty());
         } catch (MalformedOperation e) {
@@ -104,19 +104,19 @@ public final class FilesChecker implements Checker, TellsLosses {
         }
     }
 
-    private List<Breach> breaches(List<Directory> directories) {
+    private List<FileViolation> breaches(List<DirectoryHistory> directories) {
         return directories.stream()
-                .flatMap(directory -> Answers.breaches(directory).stream())
-                .filter(breach -> !staleAllowed || breach.kind() != Breach.Kind.STALE)
-                .sorted(Comparator.comparing(Breach::kind)
+                .flatMap(directory -> FileResultCheck.breaches(directory).stream())
+                .filter(breach -> !staleAllowed || breach.kind() != FileViolation.Kind.STALE)
+                .sorted(Comparator.comparing(FileViolation::kind)
                         .thenComparingInt(breach -> breach.answer().completedRank()))
                 .toList();
     }
 
-    private static Losses losses(List<Directory> directories, List<Breach> breaches) {
+    private static Losses losses(List<DirectoryHistory> directories, List<FileViolation> breaches) {
         Set<Operation> lost = new HashSet<>();
         breaches.stream()
-                .filter(breach -> breach.kind() == Breach.Kind.LOST)
+                .filter(breach -> breach.kind() == FileViolation.Kind.LOST)
                 .forEach(breach -> lost.addAll(breach.against()));
         List<Operation> cited = directories.stream()
                 .flatMap(directory -> directory.acknowledged().filter(directory::inspectedAfter))

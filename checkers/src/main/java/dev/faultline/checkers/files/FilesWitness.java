@@ -1,8 +1,8 @@
 package dev.faultline.checkers.files;
 
-import static dev.faultline.checkers.internal.Callers.who;
+import static dev.faultline.checkers.internal.CallerNames.who;
 
-import dev.faultline.checkers.files.Breach.Kind;
+import dev.faultline.checkers.files.FileViolation.Kind;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Losses;
@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  *
  * @param breaches the violations, most severe first
  */
-record FilesWitness(List<Breach> breaches, Losses losses) implements Witness {
+record FilesWitness(List<FileViolation> breaches, Losses losses) implements Witness {
     @Override
     public String summary() {
-        Breach worst = breaches.get(0);
+        FileViolation worst = breaches.get(0);
         String extent = worst.kind() == Kind.LOST
                 ? losses.lost().size() + " of " + losses.told().size() + " acknowledged changes of files are lost"
                 : counted(worst.kind());
@@ -33,7 +33,7 @@ record FilesWitness(List<Breach> breaches, Losses losses) implements Witness {
     @Override
     public List<String> story() {
         List<String> lines = new ArrayList<>();
-        for (Breach breach : firstOfEachKind()) {
+        for (FileViolation breach : firstOfEachKind()) {
             lines.add(counted(breach.kind()) + "; first" + at(breach.answer()) + ", " + who(breach.answer()) + " "
                     + breach.what());
             against(breach)
@@ -45,7 +45,7 @@ record FilesWitness(List<Breach> breaches, Losses losses) implements Witness {
 
     @Override
     public List<Cited> cited() {
-        Breach worst = breaches.get(0);
+        FileViolation worst = breaches.get(0);
         boolean lost = worst.kind() == Kind.LOST;
         Stream<Cited> others = against(worst)
                 .map(other ->
@@ -66,11 +66,11 @@ record FilesWitness(List<Breach> breaches, Losses losses) implements Witness {
         return data;
     }
 
-    private List<Breach> firstOfEachKind() {
+    private List<FileViolation> firstOfEachKind() {
         return Arrays.stream(Kind.values()).flatMap(kind -> of(kind).limit(1)).toList();
     }
 
-    private Stream<Breach> of(Kind kind) {
+    private Stream<FileViolation> of(Kind kind) {
         return breaches.stream().filter(breach -> breach.kind() == kind);
     }
 
@@ -85,8 +85,8 @@ record FilesWitness(List<Breach> breaches, Losses losses) implements Witness {
         return answers + (answers == 1 ? " answer " : " answers ") + kind.words();
     }
 
-    private static Stream<Operation> against(Breach breach) {
-        return breach.against().stream().limit(Breach.AGAINST_MAX);
+    private static Stream<Operation> against(FileViolation breach) {
+        return breach.against().stream().limit(FileViolation.AGAINST_MAX);
     }
 
     private static String at(Operation operation) {

@@ -149,7 +149,7 @@ public record GeneratedHistory(
                             ? transactions.apply(steps)
                             : Objects.requireNonNull(OBJECTS.get(object)).apply(uniqueValues));
         }
-        new Clients(this, created, sink).work();
+        new SimulatedClients(this, created, sink).work();
     }
 
     /** Generates the whole history in memory. */

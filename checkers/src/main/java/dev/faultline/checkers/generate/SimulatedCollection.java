@@ -28,12 +28,14 @@ final class SimulatedCollection implements SimulatedObject {
     }
 
     @Override
-    public Call next(SplitMix random) {
-        return random.below(2) == 0 ? Call.of(put, unique ? added++ : (long) random.below(SMALL)) : Call.of(take, null);
+    public PendingCall next(SplitMix random) {
+        return random.below(2) == 0
+                ? PendingCall.of(put, unique ? added++ : (long) random.below(SMALL))
+                : PendingCall.of(take, null);
     }
 
     @Override
-    public void apply(Call call) {
+    public void apply(PendingCall call) {
         if (call.function.equals(put) && call.argument != null) {
             elements.addLast(call.argument);
             return;
@@ -49,7 +51,7 @@ final class SimulatedCollection implements SimulatedObject {
 
     /** Inserts an element once and removes it twice. */
     @Override
-    public Call planted(int step, SplitMix random) {
-        return step == 0 ? Call.answered(put, MARKER, MARKER) : Call.answered(take, null, MARKER);
+    public PendingCall planted(int step, SplitMix random) {
+        return step == 0 ? PendingCall.answered(put, MARKER, MARKER) : PendingCall.answered(take, null, MARKER);
     }
 }

@@ -6,12 +6,12 @@ final class SimulatedCounter implements SimulatedObject {
     private long total;
 
     @Override
-    public Call next(SplitMix random) {
-        return Call.of(random.below(2) == 0 ? "read" : "increment", null);
+    public PendingCall next(SplitMix random) {
+        return PendingCall.of(random.below(2) == 0 ? "read" : "increment", null);
     }
 
     @Override
-    public void apply(Call call) {
+    public void apply(PendingCall call) {
         if (call.function.equals("read")) {
             call.result = count;
         } else {
@@ -20,7 +20,7 @@ final class SimulatedCounter implements SimulatedObject {
     }
 
     @Override
-    public void acknowledged(Call call) {
+    public void acknowledged(PendingCall call) {
         total += call.function.equals("increment") ? 1 : 0;
     }
 
@@ -31,7 +31,7 @@ final class SimulatedCounter implements SimulatedObject {
 
     /** Reads a count that is lower than the number of acknowledged increments. */
     @Override
-    public Call planted(int step, SplitMix random) {
-        return Call.answered("read", null, total - 1);
+    public PendingCall planted(int step, SplitMix random) {
+        return PendingCall.answered("read", null, total - 1);
     }
 }

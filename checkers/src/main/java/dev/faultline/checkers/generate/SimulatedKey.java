@@ -17,17 +17,17 @@ final class SimulatedKey implements SimulatedObject {
     }
 
     @Override
-    public Call next(SplitMix random) {
+    public PendingCall next(SplitMix random) {
         int choice = random.below(8);
         if (choice < 4) {
-            return Call.of("get", null);
+            return PendingCall.of("get", null);
         }
         // Puts are frequent enough to keep the strings short.
-        return choice < 6 ? Call.of("put", fresh(random)) : Call.of("append", " " + fresh(random));
+        return choice < 6 ? PendingCall.of("put", fresh(random)) : PendingCall.of("append", " " + fresh(random));
     }
 
     @Override
-    public void apply(Call call) {
+    public void apply(PendingCall call) {
         switch (call.function) {
             case "get" -> call.result = held;
             case "put" -> held = text(call.argument);
@@ -46,11 +46,11 @@ final class SimulatedKey implements SimulatedObject {
 
     /** Injects a stale read: puts a unique string, overwrites it, and then gets it. */
     @Override
-    public Call planted(int step, SplitMix random) {
+    public PendingCall planted(int step, SplitMix random) {
         return switch (step) {
-            case 0 -> Call.of("put", "marker");
-            case 1 -> Call.of("put", fresh(random));
-            default -> Call.answered("get", null, "marker");
+            case 0 -> PendingCall.of("put", "marker");
+            case 1 -> PendingCall.of("put", fresh(random));
+            default -> PendingCall.answered("get", null, "marker");
         };
     }
 }

@@ -9,13 +9,13 @@ interface SimulatedObject {
     int SMALL = 5;
 
     /** Generates a client's next call. */
-    Call next(SplitMix random);
+    PendingCall next(SplitMix random);
 
     /** Applies the call to the object and sets its result. */
-    void apply(Call call);
+    void apply(PendingCall call);
 
     /** Notifies the object that a call completed successfully. */
-    default void acknowledged(Call call) {}
+    default void acknowledged(PendingCall call) {}
 
     /** The number of consecutive calls that an injected violation needs. */
     int plantedCalls();
@@ -26,5 +26,5 @@ interface SimulatedObject {
      *
      * @param step the index of the call, from 0
      */
-    Call planted(int step, SplitMix random);
+    PendingCall planted(int step, SplitMix random);
 }

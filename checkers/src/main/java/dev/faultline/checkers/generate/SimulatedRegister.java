@@ -21,12 +21,12 @@ final class SimulatedRegister implements SimulatedObject {
     }
 
     @Override
-    public Call next(SplitMix random) {
+    public PendingCall next(SplitMix random) {
         int choice = random.below(compares ? 3 : 2);
         return switch (choice) {
-            case 0 -> Call.of("read", null);
-            case 1 -> Call.of("write", fresh(random));
-            default -> Call.of("cas", List.of(expected(random), fresh(random)));
+            case 0 -> PendingCall.of("read", null);
+            case 1 -> PendingCall.of("write", fresh(random));
+            default -> PendingCall.of("cas", List.of(expected(random), fresh(random)));
         };
     }
 
@@ -39,7 +39,7 @@ final class SimulatedRegister implements SimulatedObject {
     }
 
     @Override
-    public void apply(Call call) {
+    public void apply(PendingCall call) {
         switch (call.function) {
             case "read" -> call.result = held;
             case "write" -> held = call.argument;
@@ -47,7 +47,7 @@ final class SimulatedRegister implements SimulatedObject {
         }
     }
 
-    private void compareAndSet(Call call) {
+    private void compareAndSet(PendingCall call) {
         if (call.argument instanceof List<?> pair && Objects.equals(pair.get(0), held)) {
             held = pair.get(1);
         } else {
@@ -62,11 +62,11 @@ final class SimulatedRegister implements SimulatedObject {
 
     /** Injects a stale read: writes a unique value, overwrites it, and then reads it. */
     @Override
-    public Call planted(int step, SplitMix random) {
+    public PendingCall planted(int step, SplitMix random) {
         return switch (step) {
-            case 0 -> Call.of("write", MARKER);
-            case 1 -> Call.of("write", fresh(random));
-            default -> Call.answered("read", null, MARKER);
+            case 0 -> PendingCall.of("write", MARKER);
+            case 1 -> PendingCall.of("write", fresh(random));
+            default -> PendingCall.answered("read", null, MARKER);
         };
     }
 }

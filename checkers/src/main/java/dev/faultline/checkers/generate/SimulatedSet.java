@@ -19,11 +19,11 @@ final class SimulatedSet implements SimulatedObject {
     }
 
     @Override
-    public Call next(SplitMix random) {
+    public PendingCall next(SplitMix random) {
         return switch (random.below(4)) {
-            case 0, 1 -> Call.of("contains", known(random));
-            case 2 -> Call.of("add", unique ? added++ : (long) random.below(SMALL));
-            default -> Call.of("remove", known(random));
+            case 0, 1 -> PendingCall.of("contains", known(random));
+            case 2 -> PendingCall.of("add", unique ? added++ : (long) random.below(SMALL));
+            default -> PendingCall.of("remove", known(random));
         };
     }
 
@@ -32,7 +32,7 @@ final class SimulatedSet implements SimulatedObject {
     }
 
     @Override
-    public void apply(Call call) {
+    public void apply(PendingCall call) {
         switch (call.function) {
             case "contains" -> call.result = List.of(element(call), elements.contains(call.argument));
             case "add" -> elements.add(call.argument);
@@ -40,7 +40,7 @@ final class SimulatedSet implements SimulatedObject {
         }
     }
 
-    private static Object element(Call call) {
+    private static Object element(PendingCall call) {
         return call.argument == null ? MARKER : call.argument;
     }
 
@@ -51,7 +51,9 @@ final class SimulatedSet implements SimulatedObject {
 
     /** Adds an element that is never removed, and then reports it as missing. */
     @Override
-    public Call planted(int step, SplitMix random) {
-        return step == 0 ? Call.of("add", MARKER) : Call.answered("contains", MARKER, List.of(MARKER, false));
+    public PendingCall planted(int step, SplitMix random) {
+        return step == 0
+                ? PendingCall.of("add", MARKER)
+                : PendingCall.answered("contains", MARKER, List.of(MARKER, false));
     }
 }

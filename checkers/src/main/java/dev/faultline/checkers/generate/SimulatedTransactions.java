@@ -54,7 +54,7 @@ final class SimulatedTransactions implements SimulatedObject {
     }
 
     @Override
-    public Call next(SplitMix random) {
+    public PendingCall next(SplitMix random) {
         List<Object> requests = new ArrayList<>();
         for (int left = steps == 0 ? 1 + random.below(STEPS_MAX) : steps; left > 0; left--) {
             int place = random.below(keys.length);
@@ -68,7 +68,7 @@ final class SimulatedTransactions implements SimulatedObject {
                 writes[place] = 0;
             }
         }
-        return Call.of("txn", requests);
+        return PendingCall.of("txn", requests);
     }
 
     private static List<@Nullable Object> read(long key, @Nullable Object found) {
@@ -76,7 +76,7 @@ final class SimulatedTransactions implements SimulatedObject {
     }
 
     @Override
-    public void apply(Call call) {
+    public void apply(PendingCall call) {
         if (!(call.argument instanceof List<?> steps)) {
             return;
         }
@@ -115,13 +115,13 @@ final class SimulatedTransactions implements SimulatedObject {
 
     /** Injects a fractured read: one transaction writes two keys, and another sees only one of the writes. */
     @Override
-    public Call planted(int step, SplitMix random) {
+    public PendingCall planted(int step, SplitMix random) {
         long other = MARKER - 1;
         if (step == 0) {
             Object both = List.of(List.of(write, MARKER, MARKER), List.of(write, other, MARKER));
-            return Call.answered("txn", both, both);
+            return PendingCall.answered("txn", both, both);
         }
-        return Call.answered(
+        return PendingCall.answered(
                 "txn",
                 List.of(read(MARKER, null), read(other, null)),
                 List.of(read(MARKER, lists ? List.of(MARKER) : MARKER), read(other, lists ? List.of() : null)));

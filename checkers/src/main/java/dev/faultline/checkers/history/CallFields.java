@@ -11,16 +11,29 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of one call record, indexed by their {@link Part meaning}, including those nested in its input and output
+ * The fields of one call record, indexed by their {@link FieldRole meaning}, including those nested in its input and output
  * maps. An unrecognized or duplicate field is ignored: its name is recorded, and its value is kept as an extra key.
  */
 final class CallFields {
     /** The fields that are recognized in a map of arguments. */
-    private static final Set<Part> IN_INPUT =
-            EnumSet.of(Part.FUNCTION, Part.KEY, Part.VALUE, Part.OLD, Part.NEW, Part.TTL, Part.LEASE, Part.PROCESS);
+    private static final Set<FieldRole> IN_INPUT = EnumSet.of(
+            FieldRole.FUNCTION,
+            FieldRole.KEY,
+            FieldRole.VALUE,
+            FieldRole.OLD,
+            FieldRole.NEW,
+            FieldRole.TTL,
+            FieldRole.LEASE,
+            FieldRole.PROCESS);
 
-    private static final Set<Part> FLAGS =
-            EnumSet.of(Part.OK, Part.UNKNOWN, Part.FOUND, Part.MISSING, Part.SWAPPED, Part.COMMITTED, Part.ABORTED);
+    private static final Set<FieldRole> FLAGS = EnumSet.of(
+            FieldRole.OK,
+            FieldRole.UNKNOWN,
+            FieldRole.FOUND,
+            FieldRole.MISSING,
+            FieldRole.SWAPPED,
+            FieldRole.COMMITTED,
+            FieldRole.ABORTED);
 
     /** An HTTP status as text, such as {@code 200 OK}. */
     static final Pattern STATUS_LINE = Pattern.compile("[1-5]\\d\\d( .*)?");
@@ -33,14 +46,14 @@ final class CallFields {
     private record Field(
             String holder,
             @Nullable Object key,
-            Part.Name name,
+            FieldRole.Name name,
             @Nullable Object value) {
         String path() {
             return holder.isEmpty() ? name.text() : holder + "." + name.text();
         }
     }
 
-    private final Map<Part, Field> fields = new EnumMap<>(Part.class);
+    private final Map<FieldRole, Field> fields = new EnumMap<>(FieldRole.class);
     private final Map<Object, @Nullable Object> extra = new LinkedHashMap<>();
     private final List<String> ignored = new ArrayList<>(0);
     private final Spelling spelling;
@@ -50,9 +63,12 @@ final class CallFields {
         this.spelling = spelling;
         List<Field> late = new ArrayList<>(2);
         for (Field field : fieldsOf("", record)) {
-            Part part = field.name.part();
-            if (part == Part.RETURN || part == Part.RESPONSE || part == Part.TYPE || part == Part.TIME) {
-                late.add(part == Part.RETURN ? 0 : late.size(), field);
+            FieldRole part = field.name.part();
+            if (part == FieldRole.RETURN
+                    || part == FieldRole.RESPONSE
+                    || part == FieldRole.TYPE
+                    || part == FieldRole.TIME) {
+                late.add(part == FieldRole.RETURN ? 0 : late.size(), field);
             } else {
                 add(part, field);
             }
@@ -69,21 +85,21 @@ final class CallFields {
         boolean lasts = false;
         boolean startsAtText = false;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            Part part = Part.of(entry.getKey());
+            FieldRole part = FieldRole.of(entry.getKey());
             Object value = entry.getValue();
-            starts |= part == Part.START && (value == null || CallTimes.isTime(value));
-            ends |= (part == Part.END || part == Part.RETURN || part == Part.DURATION)
+            starts |= part == FieldRole.START && (value == null || CallTimes.isTime(value));
+            ends |= (part == FieldRole.END || part == FieldRole.RETURN || part == FieldRole.DURATION)
                     && (value == null || CallTimes.isTime(value));
-            timed |= part == Part.TIME && CallTimes.isTime(value);
-            lasts |= part == Part.DURATION;
+            timed |= part == FieldRole.TIME && CallTimes.isTime(value);
+            lasts |= part == FieldRole.DURATION;
             // The reader rejects such a time later, with a message about the time.
-            startsAtText |= part == Part.START
+            startsAtText |= part == FieldRole.START
                     && value instanceof String text
                     && text.chars().anyMatch(Character::isDigit);
-            if ((part == Part.TYPE || part == Part.STATUS) && "invoke".equals(EventCodec.word(value))) {
+            if ((part == FieldRole.TYPE || part == FieldRole.STATUS) && "invoke".equals(EventCodec.word(value))) {
                 return false;
             }
-            event |= part == Part.TYPE && CallWords.outcome(value) != null;
+            event |= part == FieldRole.TYPE && CallVocabulary.outcome(value) != null;
         }
         return starts ? ends || !event : ((timed && lasts) || startsAtText) && !event;
     }
@@ -93,40 +109,40 @@ final class CallFields {
         List<Field> all = new ArrayList<>(map.size());
         int known = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            Part.Name name = Part.name(entry.getKey());
+            FieldRole.Name name = FieldRole.name(entry.getKey());
             all.add(name.isRare() ? all.size() : known++, new Field(holder, entry.getKey(), name, entry.getValue()));
         }
         return all;
     }
 
-    private void add(@Nullable Part part, Field field) {
+    private void add(@Nullable FieldRole part, Field field) {
         Object value = field.value;
-        boolean isValue = part == Part.VALUE || part == Part.ARGUMENT || part == Part.RESULT;
+        boolean isValue = part == FieldRole.VALUE || part == FieldRole.ARGUMENT || part == FieldRole.RESULT;
         if (part == null) {
             ignore(field);
         } else if (!isValue && value instanceof String text && text.isBlank()) {
             put(part, with(field, null));
-        } else if (part == Part.ARGUMENTS) {
+        } else if (part == FieldRole.ARGUMENTS) {
             put(
-                    Part.ARGUMENT,
+                    FieldRole.ARGUMENT,
                     value instanceof List<?> list && list.size() < 2
                             ? with(field, list.isEmpty() ? null : list.get(0))
                             : field);
-        } else if ((part == Part.START || part == Part.END) && isWord(value)) {
-            add(part == Part.START ? Part.FUNCTION : Part.STATUS, field);
-        } else if (part == Part.FUNCTION && value instanceof Map) {
-            put(Part.ARGUMENT, field);
-        } else if (part == Part.STATUS && value instanceof Boolean) {
-            add(Part.OK, field);
-        } else if (part == Part.STATUS
+        } else if ((part == FieldRole.START || part == FieldRole.END) && isWord(value)) {
+            add(part == FieldRole.START ? FieldRole.FUNCTION : FieldRole.STATUS, field);
+        } else if (part == FieldRole.FUNCTION && value instanceof Map) {
+            put(FieldRole.ARGUMENT, field);
+        } else if (part == FieldRole.STATUS && value instanceof Boolean) {
+            add(FieldRole.OK, field);
+        } else if (part == FieldRole.STATUS
                 && value instanceof String text
                 && STATUS_LINE.matcher(text).matches()) {
             add(part, with(field, Long.valueOf(text.substring(0, 3))));
         } else if (FLAGS.contains(part) && value != null) {
             addFlag(part, field);
-        } else if (part == Part.STATUS && value != null && get(part) != null) {
+        } else if (part == FieldRole.STATUS && value != null && get(part) != null) {
             addStatus(field);
-        } else if (part == Part.RESULT && value != null && get(part) != null) {
+        } else if (part == FieldRole.RESULT && value != null && get(part) != null) {
             addResult(field);
         } else {
             put(part, field);
@@ -134,11 +150,11 @@ final class CallFields {
     }
 
     /** Adds a flag. If two flags have the same meaning, the weaker claim wins. */
-    private void addFlag(Part part, Field field) {
-        Boolean flag = CallWords.flag(field.value);
+    private void addFlag(FieldRole part, Field field) {
+        Boolean flag = CallVocabulary.flag(field.value);
         if (flag == null) {
-            add(part == Part.OK ? Part.STATUS : null, field);
-        } else if (get(part) == null || flag == (part == Part.UNKNOWN)) {
+            add(part == FieldRole.OK ? FieldRole.STATUS : null, field);
+        } else if (get(part) == null || flag == (part == FieldRole.UNKNOWN)) {
             fields.put(part, with(field, flag));
         }
     }
@@ -148,47 +164,51 @@ final class CallFields {
      * response arrived.
      */
     private void addStatus(Field second) {
-        Object first = get(Part.STATUS);
-        boolean isKnown = CallWords.outcome(second.value) != null || CallWords.saysAbsent(second.value);
-        boolean saysLess = CallWords.outcome(first) == Outcome.OK
+        Object first = get(FieldRole.STATUS);
+        boolean isKnown = CallVocabulary.outcome(second.value) != null || CallVocabulary.saysAbsent(second.value);
+        boolean saysLess = CallVocabulary.outcome(first) == Outcome.OK
                 || (first instanceof Long
-                        && !CallWords.saysAbsent(first)
-                        && CallWords.outcome(second.value) != Outcome.OK);
+                        && !CallVocabulary.saysAbsent(first)
+                        && CallVocabulary.outcome(second.value) != Outcome.OK);
         if (!isKnown) {
             ignore(second);
-        } else if (saysLess || CallWords.saysAbsent(second.value)) {
-            fields.put(Part.STATUS, second);
+        } else if (saysLess || CallVocabulary.saysAbsent(second.value)) {
+            fields.put(FieldRole.STATUS, second);
         }
     }
 
     /** Adds a second result. One of the two may be the status, as in {@code "result": "ok", "output": 3}. */
     private void addResult(Field second) {
-        if (CallWords.isStatus(get(Part.RESULT))) {
-            move(Part.RESULT, Part.STATUS);
-            put(Part.RESULT, second);
-        } else if (CallWords.isStatus(second.value)) {
-            add(Part.STATUS, second);
+        if (CallVocabulary.isStatus(get(FieldRole.RESULT))) {
+            move(FieldRole.RESULT, FieldRole.STATUS);
+            put(FieldRole.RESULT, second);
+        } else if (CallVocabulary.isStatus(second.value)) {
+            add(FieldRole.STATUS, second);
         } else {
-            put(Part.RESULT, second);
+            put(FieldRole.RESULT, second);
         }
     }
 
     /** Adds a field whose meaning depends on which other fields the record has. */
     private void addAmbiguous(Field field) {
         Object value = field.value;
-        boolean lacksEnd = !has(Part.END) && (field.name.part() == Part.RETURN || !has(Part.DURATION));
-        if (field.name.part() == Part.TIME) {
-            add(!has(Part.START) && has(Part.DURATION) ? Part.START : null, field);
-        } else if (field.name.part() == Part.TYPE) {
-            add(CallWords.outcome(value) != null && !has(Part.STATUS) ? Part.STATUS : Part.FUNCTION, field);
-        } else if (lacksEnd && (CallTimes.isTime(value) || (value == null && field.name.part() == Part.RETURN))) {
-            put(Part.END, field);
+        boolean lacksEnd = !has(FieldRole.END) && (field.name.part() == FieldRole.RETURN || !has(FieldRole.DURATION));
+        if (field.name.part() == FieldRole.TIME) {
+            add(!has(FieldRole.START) && has(FieldRole.DURATION) ? FieldRole.START : null, field);
+        } else if (field.name.part() == FieldRole.TYPE) {
+            add(
+                    CallVocabulary.outcome(value) != null && !has(FieldRole.STATUS)
+                            ? FieldRole.STATUS
+                            : FieldRole.FUNCTION,
+                    field);
+        } else if (lacksEnd && (CallTimes.isTime(value) || (value == null && field.name.part() == FieldRole.RETURN))) {
+            put(FieldRole.END, field);
         } else {
-            add(Part.RESULT, field);
+            add(FieldRole.RESULT, field);
         }
     }
 
-    private void put(Part part, Field field) {
+    private void put(FieldRole part, Field field) {
         Field before = fields.get(part);
         if (before == null || before.value == null) {
             fields.put(part, field);
@@ -213,16 +233,18 @@ final class CallFields {
     }
 
     /** Ignores a field whose meaning does not apply to this call, unless it was left unset or only confirms a success. */
-    void ignore(Part part) {
+    void ignore(FieldRole part) {
         Field field = fields.remove(part);
         if (field != null
-                && (part == Part.COMMITTED ? Boolean.FALSE.equals(field.value) : !CallWords.isZero(field.value))) {
+                && (part == FieldRole.COMMITTED
+                        ? Boolean.FALSE.equals(field.value)
+                        : !CallVocabulary.isZero(field.value))) {
             ignore(field);
         }
     }
 
     /** Gives a field another meaning. */
-    void move(Part from, Part to) {
+    void move(FieldRole from, FieldRole to) {
         Field field = fields.remove(from);
         if (field != null) {
             add(to, field);
@@ -231,30 +253,32 @@ final class CallFields {
 
     /** Takes the arguments out of their map, unless the map is itself the value that was written. */
     void unwrapInput() {
-        Field input = fields.get(Part.ARGUMENT);
+        Field input = fields.get(FieldRole.ARGUMENT);
         if (input == null || !(input.value instanceof Map<?, ?> map)) {
             return;
         }
         List<Field> inner = fieldsOf(input.name.text(), map);
-        boolean wraps = inner.isEmpty() || get(Part.FUNCTION) == null || "cas".equals(function());
+        boolean wraps = inner.isEmpty() || get(FieldRole.FUNCTION) == null || "cas".equals(function());
         for (Field field : inner) {
             wraps |= IN_INPUT.contains(field.name.part()) && !field.name.isRare();
         }
         if (!wraps) {
             return;
         }
-        fields.remove(Part.ARGUMENT);
-        if (get(Part.FUNCTION) == null && inner.size() == 1 && inner.get(0).name.part() == null) {
+        fields.remove(FieldRole.ARGUMENT);
+        if (get(FieldRole.FUNCTION) == null
+                && inner.size() == 1
+                && inner.get(0).name.part() == null) {
             Field variant = inner.get(0); // {"Put": {"key": "a", "value": 1}}
-            fields.put(Part.FUNCTION, with(input, variant.name.text()));
-            fields.put(Part.ARGUMENT, variant);
+            fields.put(FieldRole.FUNCTION, with(input, variant.name.text()));
+            fields.put(FieldRole.ARGUMENT, variant);
             unwrapInput();
             return;
         }
         for (Field field : inner) {
-            Part part = field.name.part() == Part.TYPE ? Part.FUNCTION : field.name.part();
-            if (part == Part.VALUE || part == Part.ARGUMENT) {
-                put(Part.VALUE, field);
+            FieldRole part = field.name.part() == FieldRole.TYPE ? FieldRole.FUNCTION : field.name.part();
+            if (part == FieldRole.VALUE || part == FieldRole.ARGUMENT) {
+                put(FieldRole.VALUE, field);
             } else {
                 add(IN_INPUT.contains(part) ? part : null, field);
             }
@@ -267,11 +291,11 @@ final class CallFields {
      * @param mayBeValue whether the call returns a value, which a field that the user named holds as it is
      */
     void unwrapOutput(boolean mayBeValue, Set<Object> written) {
-        Field output = fields.get(Part.RESULT);
+        Field output = fields.get(FieldRole.RESULT);
         if (output == null || !(output.value instanceof Map<?, ?> map)) {
             return;
         }
-        if (written.contains(map) || isWatchedWrite(map) || (mayBeValue && output.key instanceof Part.Name)) {
+        if (written.contains(map) || isWatchedWrite(map) || (mayBeValue && output.key instanceof FieldRole.Name)) {
             return;
         }
         List<Field> inner = fieldsOf(output.name.text(), map);
@@ -280,17 +304,19 @@ final class CallFields {
                 && inner.stream().noneMatch(field -> isOfOutput(field) && !field.name.isRare())) {
             return;
         }
-        fields.remove(Part.RESULT);
+        fields.remove(FieldRole.RESULT);
         hasWrappedOutput = true;
         for (Field field : inner) {
-            Part part = field.name.part();
-            if (part == Part.VALUE || part == Part.RESULT) {
-                put(Part.RESULT, field);
-            } else if (part == Part.TYPE && CallWords.isStatus(field.value)) {
-                add(Part.STATUS, field);
+            FieldRole part = field.name.part();
+            if (part == FieldRole.VALUE || part == FieldRole.RESULT) {
+                put(FieldRole.RESULT, field);
+            } else if (part == FieldRole.TYPE && CallVocabulary.isStatus(field.value)) {
+                add(FieldRole.STATUS, field);
             } else {
                 add(
-                        isOfOutput(field) || part == Part.KEY || part == Part.TTL || part == Part.LEASE ? part : null,
+                        isOfOutput(field) || part == FieldRole.KEY || part == FieldRole.TTL || part == FieldRole.LEASE
+                                ? part
+                                : null,
                         field);
             }
         }
@@ -308,11 +334,11 @@ final class CallFields {
     }
 
     private static boolean isOfOutput(Field field) {
-        Part part = field.name.part();
-        return part == Part.VALUE
-                || part == Part.RESULT
-                || part == Part.STATUS
-                || part == Part.ERROR
+        FieldRole part = field.name.part();
+        return part == FieldRole.VALUE
+                || part == FieldRole.RESULT
+                || part == FieldRole.STATUS
+                || part == FieldRole.ERROR
                 || FLAGS.contains(part);
     }
 
@@ -322,45 +348,45 @@ final class CallFields {
 
     /** Whether the start comes from a field such as {@code ts}, whose name does not say which end of the call it is. */
     boolean assumesStart() {
-        Field start = fields.get(Part.START);
-        return start != null && start.name.part() == Part.TIME;
+        Field start = fields.get(FieldRole.START);
+        return start != null && start.name.part() == FieldRole.TIME;
     }
 
     /** The name of a field as the file has it; empty where the record has none. */
-    String path(Part part) {
+    String path(FieldRole part) {
         Field field = fields.get(part);
         return field == null ? "" : field.path();
     }
 
     /** Whether the value came from the input map of a call that has a separate output. */
     boolean valueIsInput() {
-        Field value = fields.get(Part.VALUE);
-        return value != null && !value.holder.isEmpty() && (hasWrappedOutput || has(Part.RESULT));
+        Field value = fields.get(FieldRole.VALUE);
+        return value != null && !value.holder.isEmpty() && (hasWrappedOutput || has(FieldRole.RESULT));
     }
 
     /** The function in lower case; null where the record has no name for it. */
     @Nullable
     String function() {
-        Object function = spelling.function(get(Part.FUNCTION));
+        Object function = spelling.function(get(FieldRole.FUNCTION));
         boolean isName = function instanceof Keyword || function instanceof String || function instanceof Symbol;
-        if (function == null && Part.holdsSteps(path(Part.VALUE))) {
+        if (function == null && FieldRole.holdsSteps(path(FieldRole.VALUE))) {
             return "txn";
         }
-        return isName ? CallWords.function(EventCodec.word(function)) : null;
+        return isName ? CallVocabulary.function(EventCodec.word(function)) : null;
     }
 
-    boolean has(Part part) {
+    boolean has(FieldRole part) {
         return fields.containsKey(part);
     }
 
     @Nullable
-    Object get(Part part) {
+    Object get(FieldRole part) {
         Field field = fields.get(part);
         return field == null ? null : field.value;
     }
 
     /** The nanoseconds in the unit of a time; 0 where its name states none. */
-    long unit(Part part) {
+    long unit(FieldRole part) {
         Field field = fields.get(part);
         return field == null ? 0 : field.name.nanos();
     }
@@ -372,10 +398,10 @@ final class CallFields {
 
     /** The ignored fields, and {@code :key}, {@code :node}, {@code :ttl} and {@code :lease} where they are set. */
     Map<?, ?> extra() {
-        for (Part part : new Part[] {Part.KEY, Part.NODE, Part.TTL, Part.LEASE}) {
+        for (FieldRole part : new FieldRole[] {FieldRole.KEY, FieldRole.NODE, FieldRole.TTL, FieldRole.LEASE}) {
             Field field = fields.get(part);
-            boolean mayBeZero = part == Part.KEY || part == Part.NODE;
-            if (field != null && (mayBeZero ? field.value != null : !CallWords.isZero(field.value))) {
+            boolean mayBeZero = part == FieldRole.KEY || part == FieldRole.NODE;
+            if (field != null && (mayBeZero ? field.value != null : !CallVocabulary.isZero(field.value))) {
                 extra.put(Keyword.of(EventCodec.word(part)), field.value);
                 if (field.name.isRare()) {
                     keep(field);

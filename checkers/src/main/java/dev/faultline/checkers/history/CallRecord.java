@@ -33,8 +33,8 @@ final class CallRecord {
      */
     CallRecord(Map<?, ?> record, Spelling spelling, Set<Object> written) {
         fields = new CallFields(record, spelling);
-        etcd = fields.get(Part.ARGUMENT) instanceof Map<?, ?> request
-                ? EtcdCall.of(request, fields.get(Part.RESULT))
+        etcd = fields.get(FieldRole.ARGUMENT) instanceof Map<?, ?> request
+                ? EtcdCall.of(request, fields.get(FieldRole.RESULT))
                 : null;
         if (etcd != null) {
             function = etcd.function();
@@ -44,7 +44,7 @@ final class CallRecord {
         String name = fields.function();
         if (name == null) {
             throw new IllegalArgumentException("expected the name of the function, such as \"op\": \"read\", not "
-                    + ByteSource.shownValue(fields.get(Part.FUNCTION)));
+                    + ByteSource.shownValue(fields.get(FieldRole.FUNCTION)));
         }
         function = name;
         settle(written);
@@ -52,30 +52,31 @@ final class CallRecord {
 
     /** Resolves the fields whose meaning depends on the function. */
     private void settle(Set<Object> written) {
-        boolean reads = CallWords.isRead(function);
-        boolean updates = CallWords.isUpdate(function);
+        boolean reads = CallVocabulary.isRead(function);
+        boolean updates = CallVocabulary.isUpdate(function);
         fields.unwrapOutput(!updates, written);
         if (reads && fields.valueIsInput()) {
-            fields.ignore(Part.VALUE);
+            fields.ignore(FieldRole.VALUE);
         }
-        Object result = fields.get(Part.RESULT);
+        Object result = fields.get(FieldRole.RESULT);
         // Without a value beside it, only the whole file shows whether the result of a read is a status.
-        boolean besideValue = updates || (fields.get(Part.STATUS) == null && !CallWords.isZero(fields.get(Part.VALUE)));
-        if (besideValue && result != null && CallWords.isStatus(result) && !result.equals(given())) {
-            fields.move(Part.RESULT, Part.STATUS);
+        boolean besideValue = updates
+                || (fields.get(FieldRole.STATUS) == null && !CallVocabulary.isZero(fields.get(FieldRole.VALUE)));
+        if (besideValue && result != null && CallVocabulary.isStatus(result) && !result.equals(given())) {
+            fields.move(FieldRole.RESULT, FieldRole.STATUS);
         } else if (updates && result instanceof String text && !isFailure() && !text.equals(given())) {
-            fields.ignore(Part.RESULT);
+            fields.ignore(FieldRole.RESULT);
         }
         if (reads || updates) { // Whether a commit matters for a single call depends on the system.
-            fields.ignore(Part.COMMITTED);
-            fields.ignore(Part.ABORTED);
+            fields.ignore(FieldRole.COMMITTED);
+            fields.ignore(FieldRole.ABORTED);
         }
         if (!swaps()) {
-            fields.ignore(Part.OLD);
+            fields.ignore(FieldRole.OLD);
             if (updates && given() == null) {
-                fields.move(Part.NEW, Part.VALUE);
+                fields.move(FieldRole.NEW, FieldRole.VALUE);
             }
-            fields.ignore(Part.NEW);
+            fields.ignore(FieldRole.NEW);
         }
     }
 
@@ -90,18 +91,18 @@ final class CallRecord {
     /** The end time, or null if the call did not end or the record omits the time. */
     @Nullable
     Object end() {
-        Object start = fields.get(Part.START);
-        Object duration = fields.get(Part.DURATION);
-        if (fields.has(Part.END) || start == null || duration == null) {
-            return fields.get(Part.END);
+        Object start = fields.get(FieldRole.START);
+        Object duration = fields.get(FieldRole.DURATION);
+        if (fields.has(FieldRole.END) || start == null || duration == null) {
+            return fields.get(FieldRole.END);
         }
-        return CallTimes.after(start, fields.unit(Part.START), duration, fields.unit(Part.DURATION));
+        return CallTimes.after(start, fields.unit(FieldRole.START), duration, fields.unit(FieldRole.DURATION));
     }
 
     /** The nanoseconds in the unit of the start or the end; where only one of them states a unit, it is that of both. */
-    long unit(Part time) {
+    long unit(FieldRole time) {
         long stated = fields.unit(time);
-        return stated == 0 ? Math.max(fields.unit(Part.START), fields.unit(Part.END)) : stated;
+        return stated == 0 ? Math.max(fields.unit(FieldRole.START), fields.unit(FieldRole.END)) : stated;
     }
 
     /**
@@ -113,120 +114,124 @@ final class CallRecord {
         if (etcd != null) {
             return etcd.outcome() != null ? etcd.outcome() : returned ? Outcome.OK : Outcome.INFO;
         }
-        if (is(Part.UNKNOWN, true)) {
+        if (is(FieldRole.UNKNOWN, true)) {
             return Outcome.INFO;
         }
         if (isAnsweredAbsent()) {
             // A delete that found nothing may be the retry of one that did. Either way the key is gone.
-            boolean done = CallWords.isRead(function) || function.equals("delete");
+            boolean done = CallVocabulary.isRead(function) || function.equals("delete");
             return done ? Outcome.OK : function.equals("cas") ? Outcome.FAIL : Outcome.INFO;
         }
-        Object status = fields.get(Part.STATUS);
-        Outcome stated = status == null ? null : CallWords.outcome(status);
+        Object status = fields.get(FieldRole.STATUS);
+        Outcome stated = status == null ? null : CallVocabulary.outcome(status);
         if (status != null && stated == null) {
             throw new IllegalArgumentException(
                     "expected the call's status to be ok, fail or info (unknown outcome), not "
                             + ByteSource.shownValue(status));
         }
         if (stated != null && stated != Outcome.OK) {
-            return CallWords.gaveUp(status, error()) ? Outcome.INFO : stated;
+            return CallVocabulary.gaveUp(status, error()) ? Outcome.INFO : stated;
         }
-        if (is(Part.COMMITTED, false) || is(Part.ABORTED, true)) {
+        if (is(FieldRole.COMMITTED, false) || is(FieldRole.ABORTED, true)) {
             // A client that got no answer to its commit may also record that the transaction did not commit.
-            boolean unanswered = !returned || (error() != null && !CallWords.isAbort(String.valueOf(error())));
+            boolean unanswered = !returned || (error() != null && !CallVocabulary.isAbort(String.valueOf(error())));
             return unanswered ? Outcome.INFO : Outcome.FAIL;
         }
-        if (is(Part.OK, false)) {
+        if (is(FieldRole.OK, false)) {
             // If a status says that a response arrived, the flag is part of that response.
             boolean answered = stated != null;
-            return answered && CallWords.isRead(function)
+            return answered && CallVocabulary.isRead(function)
                     ? Outcome.OK
                     : answered && swaps() ? Outcome.FAIL : Outcome.INFO;
         }
-        boolean doubtful = stated == null && !is(Part.OK, true) && (error() != null || !returned);
+        boolean doubtful = stated == null && !is(FieldRole.OK, true) && (error() != null || !returned);
         return doubtful || isFailure() ? Outcome.INFO : isRefused() ? Outcome.FAIL : Outcome.OK;
     }
 
-    private boolean is(Part flag, boolean value) {
+    private boolean is(FieldRole flag, boolean value) {
         return Boolean.valueOf(value).equals(fields.get(flag));
     }
 
     private boolean isFailure() {
-        return CallWords.isUpdate(function)
-                && fields.get(Part.RESULT) instanceof String text
+        return CallVocabulary.isUpdate(function)
+                && fields.get(FieldRole.RESULT) instanceof String text
                 && !text.equals(given())
                 && FAILURE.matcher(text).find();
     }
 
     /** Whether the response says that the update was not applied, as for a failed compare-and-set. */
     private boolean isRefused() {
-        return (CallWords.isUpdate(function) && is(Part.RESULT, false) && !echoesFalse())
-                || (swaps() && is(Part.SWAPPED, false));
+        return (CallVocabulary.isUpdate(function) && is(FieldRole.RESULT, false) && !echoesFalse())
+                || (swaps() && is(FieldRole.SWAPPED, false));
     }
 
     /** Whether the call wrote false and returned false. */
     boolean echoesFalse() {
-        return !swaps() && is(Part.RESULT, false) && Boolean.FALSE.equals(given());
+        return !swaps() && is(FieldRole.RESULT, false) && Boolean.FALSE.equals(given());
     }
 
     /** Why a read that returned observed nothing, in the words of the record; null where it says that the outcome is unknown. */
     @Nullable
     String excuse() {
-        if (etcd != null || is(Part.UNKNOWN, true)) {
+        if (etcd != null || is(FieldRole.UNKNOWN, true)) {
             return null;
         }
         Object error = error();
         if (error != null) {
             return error instanceof String text ? text : Edn.print(error);
         }
-        for (Object status : Arrays.asList(fields.get(Part.STATUS), CallWords.isStatus(result()) ? result() : null)) {
-            if (status != null && CallWords.outcome(status) != Outcome.OK) {
+        for (Object status :
+                Arrays.asList(fields.get(FieldRole.STATUS), CallVocabulary.isStatus(result()) ? result() : null)) {
+            if (status != null && CallVocabulary.outcome(status) != Outcome.OK) {
                 return "status: " + EventCodec.word(status);
             }
         }
-        return is(Part.OK, false) ? "ok: false" : "no result";
+        return is(FieldRole.OK, false) ? "ok: false" : "no result";
     }
 
     private boolean isAnsweredAbsent() {
-        return CallWords.saysAbsent(fields.get(Part.STATUS)) || CallWords.saysAbsent(fields.get(Part.ERROR));
+        return CallVocabulary.saysAbsent(fields.get(FieldRole.STATUS))
+                || CallVocabulary.saysAbsent(fields.get(FieldRole.ERROR));
     }
 
     /** Whether the record explicitly says that there was no value. */
     boolean saysAbsent() {
-        return is(Part.FOUND, false)
-                || is(Part.MISSING, true)
+        return is(FieldRole.FOUND, false)
+                || is(FieldRole.MISSING, true)
                 || isAnsweredAbsent()
-                || (is(Part.OK, false) && CallWords.isZero(result()));
+                || (is(FieldRole.OK, false) && CallVocabulary.isZero(result()));
     }
 
     /** The error, or null if there was none. */
     @Nullable
     Object error() {
-        Object error = fields.get(Part.ERROR);
-        return CallWords.isNoError(error) || (CallWords.isRead(function) && isAnsweredAbsent()) ? null : error;
+        Object error = fields.get(FieldRole.ERROR);
+        return CallVocabulary.isNoError(error) || (CallVocabulary.isRead(function) && isAnsweredAbsent())
+                ? null
+                : error;
     }
 
     /** Whether the call is a compare-and-set, by its name or because it has an old and a new value. */
     private boolean swaps() {
         return function.equals("cas")
-                || (!CallWords.isUpdate(function)
-                        && !CallWords.isRead(function)
+                || (!CallVocabulary.isUpdate(function)
+                        && !CallVocabulary.isRead(function)
                         && given() == null
-                        && fields.has(Part.OLD)
-                        && fields.has(Part.NEW));
+                        && fields.has(FieldRole.OLD)
+                        && fields.has(FieldRole.NEW));
     }
 
     /** The argument of an update. */
     @Nullable
     Object given() {
-        Object argument = fields.get(Part.ARGUMENT);
-        return argument == null ? fields.get(Part.VALUE) : argument;
+        Object argument = fields.get(FieldRole.ARGUMENT);
+        return argument == null ? fields.get(FieldRole.VALUE) : argument;
     }
 
     /** The new value of a compare-and-set. */
     @Nullable
     Object replacement() {
-        Object replacement = fields.get(Part.NEW);
+        Object replacement = fields.get(FieldRole.NEW);
         return replacement == null ? given() : replacement;
     }
 
@@ -236,20 +241,23 @@ final class CallRecord {
         if (etcd != null) {
             return etcd.asked();
         }
-        Object argument = fields.get(Part.ARGUMENT);
+        Object argument = fields.get(FieldRole.ARGUMENT);
         if (asksAbout()) {
             return Arrays.asList(argument, null);
         }
-        if (CallWords.isRead(function)) {
+        if (CallVocabulary.isRead(function)) {
             return argument instanceof List
                     ? argument
-                    : fields.get(Part.VALUE) instanceof List<?> pair && pair.size() == 2 && fields.get(Part.KEY) == null
+                    : fields.get(FieldRole.VALUE) instanceof List<?> pair
+                                    && pair.size() == 2
+                                    && fields.get(FieldRole.KEY) == null
                             ? pair
                             : null;
         }
-        boolean isPair = fields.get(Part.OLD) == null && fields.get(Part.NEW) == null && given() instanceof List;
-        return swaps() && fields.has(Part.OLD) && !isPair
-                ? Arrays.asList(fields.get(Part.OLD), replacement())
+        boolean isPair =
+                fields.get(FieldRole.OLD) == null && fields.get(FieldRole.NEW) == null && given() instanceof List;
+        return swaps() && fields.has(FieldRole.OLD) && !isPair
+                ? Arrays.asList(fields.get(FieldRole.OLD), replacement())
                 : given();
     }
 
@@ -260,13 +268,13 @@ final class CallRecord {
             return etcd.answered();
         }
         if (function.equals("contains") && asksAbout()) {
-            return answer(result() == null ? fields.get(Part.FOUND) : result());
+            return answer(result() == null ? fields.get(FieldRole.FOUND) : result());
         }
-        if (CallWords.isRead(function)) {
+        if (CallVocabulary.isRead(function)) {
             return answer(saysAbsent() ? null : result());
         }
-        Object result = fields.get(Part.RESULT);
-        return result == null || (CallWords.isUpdate(function) && !CallFields.isWatchedWrite(result))
+        Object result = fields.get(FieldRole.RESULT);
+        return result == null || (CallVocabulary.isUpdate(function) && !CallFields.isWatchedWrite(result))
                 ? argument()
                 : result;
     }
@@ -274,22 +282,22 @@ final class CallRecord {
     /** The completion's value of a read that found this. */
     @Nullable
     Object answer(@Nullable Object found) {
-        return asksAbout() ? Arrays.asList(fields.get(Part.ARGUMENT), found) : found;
+        return asksAbout() ? Arrays.asList(fields.get(FieldRole.ARGUMENT), found) : found;
     }
 
     private @Nullable Object result() {
-        Object result = fields.get(Part.RESULT);
-        return result == null ? fields.get(Part.VALUE) : result;
+        Object result = fields.get(FieldRole.RESULT);
+        return result == null ? fields.get(FieldRole.VALUE) : result;
     }
 
     /** Whether the argument is the key or element that the call queries. */
     private boolean asksAbout() {
-        Object argument = fields.get(Part.ARGUMENT);
-        return (CallWords.isRead(function) || function.equals("contains"))
+        Object argument = fields.get(FieldRole.ARGUMENT);
+        return (CallVocabulary.isRead(function) || function.equals("contains"))
                 && argument != null
                 && !argument.equals("")
                 && !(argument instanceof List<?>)
-                && fields.get(Part.KEY) == null;
+                && fields.get(FieldRole.KEY) == null;
     }
 
     /** The extra keys of the call's events. An etcd call has none, because they would only repeat the response. */
@@ -298,7 +306,8 @@ final class CallRecord {
             return Map.of();
         }
         boolean counts = function.equals("increment") || function.equals("decrement") || function.equals("add");
-        Object returned = counts && fields.get(Part.RESULT) instanceof Long ? fields.get(Part.RESULT) : yesOrNo();
+        Object returned =
+                counts && fields.get(FieldRole.RESULT) instanceof Long ? fields.get(FieldRole.RESULT) : yesOrNo();
         if (returned == null) {
             return fields.extra();
         }
@@ -312,8 +321,9 @@ final class CallRecord {
         if (!DEPEND_ON_PRESENCE.contains(function)) {
             return (isRefused() && !swaps()) ? Boolean.FALSE : null;
         }
-        Object result = fields.get(Part.RESULT) == null ? fields.get(Part.FOUND) : fields.get(Part.RESULT);
-        return isAnsweredAbsent() ? Boolean.FALSE : CallWords.flag(result);
+        Object result =
+                fields.get(FieldRole.RESULT) == null ? fields.get(FieldRole.FOUND) : fields.get(FieldRole.RESULT);
+        return isAnsweredAbsent() ? Boolean.FALSE : CallVocabulary.flag(result);
     }
 
     /** The names of the ignored fields. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class EdnParser implements ValueParser {
     private final ByteSource source;
     private final StringBuilder text = new StringBuilder();
-    private final ByteNames<Keyword> keywords = new ByteNames<>();
+    private final ByteKeyedTable<Keyword> keywords = new ByteKeyedTable<>();
     private int depth;
 
     EdnParser(ByteSource source) {

@@ -32,7 +32,7 @@ final class EventCodec {
     /** Decodes a map that a {@link FieldMapping} has prepared. */
     static Event fromMap(Map<?, ?> map, Spelling spelling) {
         Map<Object, @Nullable Object> extra = new LinkedHashMap<>();
-        Map<Part, @Nullable Object> others = Map.of();
+        Map<FieldRole, @Nullable Object> others = Map.of();
         long timeUnit = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             Object key = entry.getKey();
@@ -44,47 +44,54 @@ final class EventCodec {
                     || TIME.equals(key)
                     || ERROR.equals(key);
             if (!known && key != null) {
-                Part part = Part.of(key);
-                if (!(key instanceof Part.Name)) {
+                FieldRole part = FieldRole.of(key);
+                if (!(key instanceof FieldRole.Name)) {
                     extra.put(key, entry.getValue());
-                } else if (part == Part.KEY || part == Part.NODE || part == Part.TTL || part == Part.LEASE) {
+                } else if (part == FieldRole.KEY
+                        || part == FieldRole.NODE
+                        || part == FieldRole.TTL
+                        || part == FieldRole.LEASE) {
                     extra.put(Keyword.of(word(part)), entry.getValue());
                 }
-                if (part != null && !Part.name(key).isRare()) {
-                    others = others.isEmpty() ? new EnumMap<>(Part.class) : others;
-                    timeUnit = part == Part.TIME && others.get(part) == null
-                            ? Part.name(key).nanos()
+                if (part != null && !FieldRole.name(key).isRare()) {
+                    others = others.isEmpty() ? new EnumMap<>(FieldRole.class) : others;
+                    timeUnit = part == FieldRole.TIME && others.get(part) == null
+                            ? FieldRole.name(key).nanos()
                             : timeUnit;
                     others.putIfAbsent(part, entry.getValue());
                 }
             }
         }
-        EventType type =
-                type(map.containsKey(TYPE) ? map.get(TYPE) : others.getOrDefault(Part.TYPE, others.get(Part.STATUS)));
-        String function =
-                function(spelling.function(map.containsKey(FUNCTION) ? map.get(FUNCTION) : others.get(Part.FUNCTION)));
+        EventType type = type(
+                map.containsKey(TYPE)
+                        ? map.get(TYPE)
+                        : others.getOrDefault(FieldRole.TYPE, others.get(FieldRole.STATUS)));
+        String function = function(
+                spelling.function(map.containsKey(FUNCTION) ? map.get(FUNCTION) : others.get(FieldRole.FUNCTION)));
         return new Event(
                 number(whole(map.get(INDEX)), "index"),
                 type,
-                process(whole(map.containsKey(PROCESS) ? map.get(PROCESS) : others.get(Part.PROCESS))),
+                process(whole(map.containsKey(PROCESS) ? map.get(PROCESS) : others.get(FieldRole.PROCESS))),
                 function,
                 map.containsKey(VALUE) ? map.get(VALUE) : value(type, function, others),
-                map.containsKey(TIME) ? time(map.get(TIME), 0) : time(others.get(Part.TIME), timeUnit),
+                map.containsKey(TIME) ? time(map.get(TIME), 0) : time(others.get(FieldRole.TIME), timeUnit),
                 map.containsKey(ERROR) || !spelling.fields().containsKey("error")
                         ? map.get(ERROR)
-                        : others.get(Part.ERROR),
+                        : others.get(FieldRole.ERROR),
                 extra);
     }
 
     /** The value of an event without {@code :value}: an invocation may have an argument instead, and a read a result. */
-    private static @Nullable Object value(EventType type, String function, Map<Part, @Nullable Object> others) {
-        if (others.isEmpty() || others.containsKey(Part.VALUE)) {
-            return others.get(Part.VALUE);
+    private static @Nullable Object value(EventType type, String function, Map<FieldRole, @Nullable Object> others) {
+        if (others.isEmpty() || others.containsKey(FieldRole.VALUE)) {
+            return others.get(FieldRole.VALUE);
         }
         if (type == EventType.INVOKE) {
-            return others.get(Part.ARGUMENT);
+            return others.get(FieldRole.ARGUMENT);
         }
-        return CallWords.isRead(word(function)) ? others.getOrDefault(Part.RESULT, others.get(Part.RESPONSE)) : null;
+        return CallVocabulary.isRead(word(function))
+                ? others.getOrDefault(FieldRole.RESULT, others.get(FieldRole.RESPONSE))
+                : null;
     }
 
     /** Converts an integral double to a long, because some JSON writers print 7 as {@code 7.0}. */

@@ -21,25 +21,25 @@ final class EventScanner {
         CUT_OFF
     }
 
-    private static final long PROCESS = EightBytes.of("process ");
-    private static final long TYPE = EightBytes.of("type ");
-    private static final long FUNCTION = EightBytes.of("f ");
-    private static final long VALUE = EightBytes.of("value ");
-    private static final long TIME = EightBytes.of("time ");
-    private static final long INDEX = EightBytes.of("index ");
-    private static final long ERROR = EightBytes.of("error ");
-    private static final long INVOKE = EightBytes.of("invoke");
-    private static final long OK = EightBytes.of("ok");
-    private static final long FAIL = EightBytes.of("fail");
-    private static final long INFO = EightBytes.of("info");
+    private static final long PROCESS = PackedToken.of("process ");
+    private static final long TYPE = PackedToken.of("type ");
+    private static final long FUNCTION = PackedToken.of("f ");
+    private static final long VALUE = PackedToken.of("value ");
+    private static final long TIME = PackedToken.of("time ");
+    private static final long INDEX = PackedToken.of("index ");
+    private static final long ERROR = PackedToken.of("error ");
+    private static final long INVOKE = PackedToken.of("invoke");
+    private static final long OK = PackedToken.of("ok");
+    private static final long FAIL = PackedToken.of("fail");
+    private static final long INFO = PackedToken.of("info");
 
     /** What newer versions of Jepsen put before each event. */
     private static final byte[] RECORD_TAG = "#jepsen.history.Op".getBytes(StandardCharsets.US_ASCII);
 
-    private static final long TWO = EightBytes.mask(2);
-    private static final long FOUR = EightBytes.mask(4);
-    private static final long FIVE = EightBytes.mask(5);
-    private static final long SIX = EightBytes.mask(6);
+    private static final long TWO = PackedToken.mask(2);
+    private static final long FOUR = PackedToken.mask(4);
+    private static final long FIVE = PackedToken.mask(5);
+    private static final long SIX = PackedToken.mask(6);
 
     /** A scan that fails within this many bytes of the end of the buffer may only need more input. */
     private static final int NEAR = 64;
@@ -50,8 +50,8 @@ final class EventScanner {
     private final HistoryBuilder builder;
     private final EventSink sink;
     private final ValueScanner values;
-    private final ByteNames<Integer> functions = new ByteNames<>();
-    private final ByteNames<Integer> processes = new ByteNames<>();
+    private final ByteKeyedTable<Integer> functions = new ByteKeyedTable<>();
+    private final ByteKeyedTable<Integer> processes = new ByteKeyedTable<>();
 
     private final IntArrayList details = new IntArrayList();
 
@@ -102,12 +102,12 @@ final class EventScanner {
     Result scan() throws IOException {
         seen = 0;
         located = NO;
-        value = Values.NIL;
+        value = ValueInterner.NIL;
         time = -1;
         index = -1;
         values.reset();
         details.clear();
-        details.add(Values.NIL);
+        details.add(ValueInterner.NIL);
         try {
             int end = members(source.at);
             if (end == NO) {
@@ -154,7 +154,7 @@ final class EventScanner {
 
     /** Scans one key and its value, and returns the position after them. A key may occur only once. */
     private int member(byte[] b, int p) throws IOException {
-        long word = EightBytes.at(b, p);
+        long word = PackedToken.at(b, p);
         if (word == PROCESS) {
             return first(2) ? process(b, p + 8) : NO;
         }
@@ -201,7 +201,7 @@ final class EventScanner {
         if (b[p] != ':') {
             return NO;
         }
-        long word = EightBytes.at(b, p + 1);
+        long word = PackedToken.at(b, p + 1);
         if ((word & SIX) == INVOKE) {
             type = EventType.INVOKE.ordinal();
             return p + 7;

@@ -14,10 +14,10 @@ final class FieldMapping {
     private static final Object ABSENT = new Object();
 
     private final Spelling spelling;
-    private final List<Part.Name> names = new ArrayList<>();
+    private final List<FieldRole.Name> names = new ArrayList<>();
 
     /** The parts for which the usual names do not count. */
-    private final Set<Part> mapped = EnumSet.noneOf(Part.class);
+    private final Set<FieldRole> mapped = EnumSet.noneOf(FieldRole.class);
 
     /** The given names that no record has had so far. */
     private final Set<String> unseen = new LinkedHashSet<>();
@@ -28,13 +28,14 @@ final class FieldMapping {
             if (field.getKey().equals(Spelling.ABSENT)) {
                 continue;
             }
-            Part meaning = Part.of(field.getKey());
-            Part part = meaning == Part.RETURN ? Part.END : meaning;
+            FieldRole meaning = FieldRole.of(field.getKey());
+            FieldRole part = meaning == FieldRole.RETURN ? FieldRole.END : meaning;
             String name = field.getValue();
             mapped.add(part);
             if (!name.isEmpty()) {
-                long nanos = Part.nanos(name.substring(name.lastIndexOf('_') + 1));
-                names.add(new Part.Name(name, part, nanos == 0 ? Part.name(name).nanos() : nanos, false));
+                long nanos = FieldRole.nanos(name.substring(name.lastIndexOf('_') + 1));
+                names.add(new FieldRole.Name(
+                        name, part, nanos == 0 ? FieldRole.name(name).nanos() : nanos, false));
                 unseen.add(name);
             }
         }
@@ -42,13 +43,13 @@ final class FieldMapping {
 
     /** The meaning of a table column, or null if it is not recognized. */
     @Nullable
-    Part column(String column) {
-        for (Part.Name name : names) {
+    FieldRole column(String column) {
+        for (FieldRole.Name name : names) {
             if (name.text().equalsIgnoreCase(column)) {
                 return name.part();
             }
         }
-        return mapped.contains(Part.of(column)) ? null : Part.of(column);
+        return mapped.contains(FieldRole.of(column)) ? null : FieldRole.of(column);
     }
 
     /** A given name that no record had, which is probably mistyped; null if there is none. */
@@ -57,40 +58,41 @@ final class FieldMapping {
         return unseen.isEmpty() ? null : unseen.iterator().next();
     }
 
-    /** The record with a {@link Part.Name} as the key of each field whose meaning the spelling changes, and with statuses translated. */
+    /** The record with a {@link FieldRole.Name} as the key of each field whose meaning the spelling changes, and with statuses translated. */
     Map<?, ?> call(Map<?, ?> record) {
         if (mapped.isEmpty() && spelling.statuses().isEmpty()) {
             return record;
         }
         Map<@Nullable Object, @Nullable Object> renamed = new LinkedHashMap<>();
         Map<?, ?> rest = record;
-        for (Part.Name name : names) {
+        for (FieldRole.Name name : names) {
             Object value = at(record, name.text());
             if (value != ABSENT) {
                 unseen.remove(name.text());
                 renamed.put(name, value);
                 rest = without(rest, name.text());
-            } else if (name.part() == Part.END) {
+            } else if (name.part() == FieldRole.END) {
                 renamed.put(name, null); // so that no other field is taken for the end
             }
         }
         for (Map.Entry<?, ?> field : rest.entrySet()) {
-            Part.Name name = Part.name(field.getKey());
+            FieldRole.Name name = FieldRole.name(field.getKey());
             boolean replaced = mapped.contains(name.part()) && !(field.getValue() instanceof Map);
-            renamed.put(replaced ? new Part.Name(name.text(), null, 0, false) : field.getKey(), field.getValue());
+            renamed.put(replaced ? new FieldRole.Name(name.text(), null, 0, false) : field.getKey(), field.getValue());
         }
-        renamed.replaceAll((key, value) -> translated(Part.of(key), value));
+        renamed.replaceAll((key, value) -> translated(FieldRole.of(key), value));
         return renamed;
     }
 
     /** A status may also be inside the reply. */
-    private @Nullable Object translated(@Nullable Part part, @Nullable Object value) {
-        boolean isReply = part == Part.RESULT || part == Part.RESPONSE || part == Part.RETURN;
+    private @Nullable Object translated(@Nullable FieldRole part, @Nullable Object value) {
+        boolean isReply = part == FieldRole.RESULT || part == FieldRole.RESPONSE || part == FieldRole.RETURN;
         if (!isReply || spelling.statuses().isEmpty() || !(value instanceof Map<?, ?> reply)) {
             return spelling.status(part, value);
         }
         Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>(reply);
-        copy.replaceAll((key, inner) -> Part.of(key) == Part.STATUS ? spelling.status(Part.STATUS, inner) : inner);
+        copy.replaceAll((key, inner) ->
+                FieldRole.of(key) == FieldRole.STATUS ? spelling.status(FieldRole.STATUS, inner) : inner);
         return copy;
     }
 
@@ -109,7 +111,7 @@ final class FieldMapping {
             }
         } else if (holder instanceof Map<?, ?> map) {
             for (Map.Entry<?, ?> field : map.entrySet()) {
-                String rest = behind(Part.name(field.getKey()).text(), path);
+                String rest = behind(FieldRole.name(field.getKey()).text(), path);
                 if (rest != null) {
                     return rest.isEmpty() ? field.getValue() : at(field.getValue(), rest);
                 }
@@ -122,7 +124,7 @@ final class FieldMapping {
     private static Map<?, ?> without(Map<?, ?> map, String path) {
         Map<@Nullable Object, @Nullable Object> kept = new LinkedHashMap<>();
         for (Map.Entry<?, ?> field : map.entrySet()) {
-            String rest = behind(Part.name(field.getKey()).text(), path);
+            String rest = behind(FieldRole.name(field.getKey()).text(), path);
             if (rest == null) {
                 kept.put(field.getKey(), field.getValue());
             } else if (!rest.isEmpty() && field.getValue() instanceof Map<?, ?> inner) {

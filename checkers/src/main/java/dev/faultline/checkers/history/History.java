@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class History {
     private final EventColumns events;
-    private final Values values;
-    private final Details details;
+    private final ValueInterner values;
+    private final EventExtrasTable details;
     private final ProcessTable processes;
     private final List<String> functions;
     private final Origin origin;
@@ -37,7 +37,12 @@ public final class History {
     /** Ranks of the client invocations. */
     private final int[] invocations;
 
-    History(EventColumns events, Values values, Details details, ProcessTable processes, List<String> functions) {
+    History(
+            EventColumns events,
+            ValueInterner values,
+            EventExtrasTable details,
+            ProcessTable processes,
+            List<String> functions) {
         this.events = events;
         this.values = values;
         this.details = details;
@@ -59,7 +64,7 @@ public final class History {
 
     /** Creates a history from the given events. */
     public static History of(List<Event> events) {
-        return Retelling.of(events);
+        return HistoryRebuilder.of(events);
     }
 
     public static History of(Event... events) {
@@ -149,7 +154,7 @@ public final class History {
      * earlier time.
      */
     public boolean contradictsItsTimes() {
-        return ClockOrder.firstContradiction(this) >= 0;
+        return TimestampOrderCheck.firstContradiction(this) >= 0;
     }
 
     /**
@@ -159,7 +164,7 @@ public final class History {
      *     number
      */
     public History byTime() {
-        return ClockOrder.sorted(this);
+        return TimestampOrderCheck.sorted(this);
     }
 
     /** The kind of file that the history was read from, and what the reader left out. It is ignored in equality. */
@@ -234,7 +239,7 @@ public final class History {
 
     /** The client operations that happened or may have happened: all but the failed ones. */
     public List<Operation> judged() {
-        return new JudgedOperations(this);
+        return new NonFailedOperations(this);
     }
 
     /** The client operations of that function that are known to have taken effect, by invocation. */
@@ -246,12 +251,12 @@ public final class History {
 
     /** The operations of {@link #judged} in columns, without an object for each. */
     public Operations columns() {
-        return HistoryOperations.of(this, false);
+        return OperationColumnsBuilder.of(this, false);
     }
 
     /** All client operations in columns, including failed ones, for models in which a failure is an observation. */
     public Operations columnsWithFailed() {
-        return HistoryOperations.of(this, true);
+        return OperationColumnsBuilder.of(this, true);
     }
 
     /** The ranks of the client invocations, in ascending order. The caller must not change the array. */
@@ -276,7 +281,7 @@ public final class History {
         int completion = events.partner(invocation);
         int answered = events.value(completion);
         return events.type(completion) == EventType.OK
-                ? Answers.result(functions.get(events.function(invocation)), events.value(invocation), answered)
+                ? CompletionCheck.result(functions.get(events.function(invocation)), events.value(invocation), answered)
                 : answered;
     }
 
@@ -292,11 +297,11 @@ public final class History {
         return events;
     }
 
-    Values values() {
+    ValueInterner values() {
         return values;
     }
 
-    Details details() {
+    EventExtrasTable details() {
         return details;
     }
 

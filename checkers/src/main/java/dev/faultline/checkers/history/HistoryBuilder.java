@@ -17,8 +17,8 @@ public final class HistoryBuilder {
     private static final int FUNCTIONS_MAX = 1 << 16;
 
     private final EventColumns columns = new EventColumns();
-    private final Values values;
-    private final Details details = new Details();
+    private final ValueInterner values;
+    private final EventExtrasTable details = new EventExtrasTable();
     private final ProcessTable processes;
     private final List<String> functions = new ArrayList<>();
     private final Object2IntOpenHashMap<String> functionNumbers = new Object2IntOpenHashMap<>();
@@ -29,10 +29,10 @@ public final class HistoryBuilder {
 
     /** Creates a builder that ignores the processes with the given names, in addition to the nemesis. */
     public HistoryBuilder(Set<String> ignored) {
-        this(ignored, new Values());
+        this(ignored, new ValueInterner());
     }
 
-    HistoryBuilder(Set<String> ignored, Values values) {
+    HistoryBuilder(Set<String> ignored, ValueInterner values) {
         this.values = values;
         this.processes = new ProcessTable(ignored);
         functionNumbers.defaultReturnValue(-1);
@@ -141,7 +141,7 @@ public final class HistoryBuilder {
                     + ByteSource.shown(functions.get(function)));
         }
         if (type == OK) {
-            Answers.require(values, columns.value(invocation), value);
+            CompletionCheck.require(values, columns.value(invocation), value);
         }
     }
 
@@ -179,11 +179,11 @@ public final class HistoryBuilder {
         return functions.size();
     }
 
-    Values values() {
+    ValueInterner values() {
         return values;
     }
 
-    Details details() {
+    EventExtrasTable details() {
         return details;
     }
 
@@ -223,7 +223,7 @@ public final class HistoryBuilder {
         return history(columns.trimmed(), values.frozen(true));
     }
 
-    private History history(EventColumns taken, Values frozen) {
+    private History history(EventColumns taken, ValueInterner frozen) {
         return new History(taken, frozen, details.frozen(), processes.frozen(), List.copyOf(functions));
     }
 }

@@ -22,11 +22,11 @@ final class HistoryReader {
     /** A shorter file is read before other threads would have warmed up. */
     private static final int PARALLEL_BYTES = 2 << 20;
 
-    private final ReadAhead ahead;
+    private final ParallelReadAhead ahead;
     private final ByteSource source;
     private final ValueParser parser;
 
-    private final Wrapper wrapper;
+    private final WrappedHistoryReader wrapper;
 
     /** Whether the events are nested in a wrapper map, which the source has entered. */
     private final boolean isInside;
@@ -38,7 +38,7 @@ final class HistoryReader {
     private final boolean isPlume;
 
     /** Collects the records if each is a whole call. It is null for a file of events. */
-    private final @Nullable Calls calls;
+    private final @Nullable CallRecordConverter calls;
 
     private final long bytes;
 
@@ -56,7 +56,7 @@ final class HistoryReader {
 
     private HistoryReader(InputStream in, String file, long bytes, Set<String> ignored, Spelling spelling)
             throws IOException {
-        this.ahead = new ReadAhead(TabbedText.of(PlainText.of(in)));
+        this.ahead = new ParallelReadAhead(JepsenTextConverter.of(InputDecoder.of(in)));
         // The size of a compressed file says little about the buffer that its text needs.
         this.source = new ByteSource(ahead, file, file.endsWith(".gz") ? Integer.MAX_VALUE : bytes);
         this.builder = new HistoryBuilder(ignored);
@@ -65,9 +65,9 @@ final class HistoryReader {
         this.mapping = new FieldMapping(spelling);
         source.skipByteOrderMark();
         source.fillUp();
-        this.isPlume = PlumeText.is(source);
+        this.isPlume = PlumeReader.is(source);
         boolean isBracketed = "{[(".indexOf(source.peek()) >= 0; // avoids loading the table parser
-        TableParser table = isBracketed || isPlume ? null : TableParser.of(source, mapping);
+        CsvParser table = isBracketed || isPlume ? null : CsvParser.of(source, mapping);
         if (table != null || JsonParser.isJson(source)) {
             this.parser = table == null ? new JsonParser(source) : table;
             this.scanner = null;
@@ -76,10 +76,10 @@ final class HistoryReader {
             this.parser = edn;
             this.scanner = spelling.isUsual() ? new EventScanner(source, edn, builder) : null;
         }
-        this.wrapper = new Wrapper(source, parser);
+        this.wrapper = new WrappedHistoryReader(source, parser);
         this.isInside = table == null && wrapper.enter();
         boolean whole = table == null ? beginsWithCall() : table.hasWholeCalls();
-        this.calls = whole ? new Calls(builder, spelling) : null;
+        this.calls = whole ? new CallRecordConverter(builder, spelling) : null;
     }
 
     /** Whether the first record is a whole call. Nothing is consumed. */
@@ -179,12 +179,12 @@ final class HistoryReader {
     }
 
     private void readRecords() throws IOException {
-        if (StoredTest.is(source.buffer, source.at, source.limit)) {
+        if (JepsenFileReader.is(source.buffer, source.at, source.limit)) {
             readStoredTest();
             return;
         }
         if (isPlume) {
-            PlumeText.read(source, builder);
+            PlumeReader.read(source, builder);
             return;
         }
         if (isInside) {
@@ -218,7 +218,7 @@ final class HistoryReader {
 
     private void readStoredTest() throws IOException {
         try {
-            StoredTest.read(source.rest(), builder);
+            JepsenFileReader.read(source.rest(), builder);
         } catch (IllegalArgumentException e) {
             throw new HistoryFormatException(source.file(), 1, 1, String.valueOf(e.getMessage())); // there are no lines
         }
@@ -259,7 +259,7 @@ final class HistoryReader {
     /** For a long file, starts parallel parsing and reserves capacity for up to eight times the input so far. */
     private void prepareForMore() {
         boolean worthwhile = Math.max(bytes, source.consumed()) > PARALLEL_BYTES;
-        if (worthwhile && sought < 0 && spelling.isUsual() && !(parser instanceof TableParser)) {
+        if (worthwhile && sought < 0 && spelling.isUsual() && !(parser instanceof CsvParser)) {
             ahead.start(parser instanceof JsonParser);
         }
         nextEstimate = 8 * source.consumed();

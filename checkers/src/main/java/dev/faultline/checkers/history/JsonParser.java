@@ -20,7 +20,7 @@ final class JsonParser implements ValueParser {
 
     private final ByteSource source;
     private final StringBuilder text = new StringBuilder();
-    private final ByteNames<String> strings = new ByteNames<>();
+    private final ByteKeyedTable<String> strings = new ByteKeyedTable<>();
     private int depth;
 
     JsonParser(ByteSource source) {
@@ -286,6 +286,6 @@ final class JsonParser implements ValueParser {
 
     /** Whether the string represents a keyword, which JSON lacks. */
     private static boolean isKeyword(String key, String word) {
-        return key.equals("type") || (word.equals("nemesis") && Part.of(key) == Part.PROCESS);
+        return key.equals("type") || (word.equals("nemesis") && FieldRole.of(key) == FieldRole.PROCESS);
     }
 }

@@ -68,12 +68,12 @@ public final class Operations {
 
     /** Converts operations to columns. A list from {@link History#judged} needs no object per operation. */
     public static Operations of(List<Operation> operations) {
-        if (operations instanceof JudgedOperations checked) {
+        if (operations instanceof NonFailedOperations checked) {
             return checked.columns();
         }
         Columns columns = new Columns(operations.size());
-        Values values = new Values();
-        CodeNumbers valueNumbers = new CodeNumbers();
+        ValueInterner values = new ValueInterner();
+        DenseValueIds valueNumbers = new DenseValueIds();
         Numbering<String> functionNumbers = new Numbering<>();
         Numbering<ProcessId> processNumbers = new Numbering<>();
         for (int op = 0; op < columns.size(); op++) {
@@ -169,7 +169,7 @@ public final class Operations {
      *     value looks like a transaction, which may span several keys
      */
     public Map<@Nullable Object, Operations> byValueTuple() {
-        return Partition.byValueTuple(this);
+        return KeyPartitioner.byValueTuple(this);
     }
 
     /**
@@ -182,7 +182,7 @@ public final class Operations {
         if (history == null) {
             throw new IllegalStateException("operations given by hand have no extra keys");
         }
-        return Partition.byExtra(this, history, Keyword.of(name));
+        return KeyPartitioner.byExtra(this, history, Keyword.of(name));
     }
 
     Columns arrays() {
@@ -195,10 +195,10 @@ public final class Operations {
 
     /** Values by number, decoded on demand. */
     static final class ValueTable extends AbstractList<@Nullable Object> implements RandomAccess {
-        private final Values values;
+        private final ValueInterner values;
         private final int[] codes;
 
-        ValueTable(Values values, int[] codes) {
+        ValueTable(ValueInterner values, int[] codes) {
             this.values = values;
             this.codes = codes;
         }
@@ -213,7 +213,7 @@ public final class Operations {
             return codes.length;
         }
 
-        Values values() {
+        ValueInterner values() {
             return values;
         }
 

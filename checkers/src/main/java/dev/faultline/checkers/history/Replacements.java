@@ -24,8 +24,8 @@ public final class Replacements {
         replacements.forEach(operation -> byRank.put(operation.invokedRank(), operation));
         EventColumns rows = history.rows();
         EventColumns columns = new EventColumns();
-        Values values = new Values();
-        Details details = new Details();
+        ValueInterner values = new ValueInterner();
+        EventExtrasTable details = new EventExtrasTable();
         ProcessTable processes = new ProcessTable(ignored(history));
         List<String> functions = new ArrayList<>(history.functions());
         for (int rank = 0; rank < rows.size(); rank++) {

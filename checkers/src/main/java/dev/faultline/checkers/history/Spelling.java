@@ -61,7 +61,7 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
     public Spelling {
         Map<String, String> lowered = new LinkedHashMap<>();
         for (String meaning : fields.keySet()) {
-            if (Part.of(meaning) == null) {
+            if (FieldRole.of(meaning) == null) {
                 throw new IllegalArgumentException("field: the meaning must be one of " + String.join(", ", MEANINGS)
                         + ", not \"" + meaning + "\"");
             }
@@ -98,7 +98,7 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
 
     /** Whether an error is plainly a timeout or a failed connection, and so says nothing about the data. */
     public static boolean isOutage(String error) {
-        return CallWords.isOutage(error);
+        return CallVocabulary.isOutage(error);
     }
 
     /** Whether a read or dequeue with this error found no value. */
@@ -109,9 +109,9 @@ public record Spelling(Map<String, String> fields, Map<String, String> functions
 
     /** The value of a field, with a status or an event type translated. A field {@code type} may also hold a function. */
     @Nullable
-    Object status(@Nullable Part part, @Nullable Object recorded) {
-        boolean isStatus =
-                part == Part.STATUS || (part == Part.TYPE && !functions.containsKey(EventCodec.word(recorded)));
+    Object status(@Nullable FieldRole part, @Nullable Object recorded) {
+        boolean isStatus = part == FieldRole.STATUS
+                || (part == FieldRole.TYPE && !functions.containsKey(EventCodec.word(recorded)));
         String mapped = isStatus ? statuses.get(EventCodec.word(recorded)) : null;
         if (isStatus
                 && mapped == null

@@ -25,7 +25,7 @@ public final class Transactions {
     public static final int ASKED = 2;
 
     /** The value of a register that was never written. */
-    public static final int NOTHING = Values.NIL;
+    public static final int NOTHING = ValueInterner.NIL;
 
     private static final int NO_STEP = 3;
 
@@ -34,14 +34,14 @@ public final class Transactions {
 
     private final History history;
     private final boolean lists;
-    private final Values values;
+    private final ValueInterner values;
     private final int[] invocations;
     private final Outcome[] outcomes;
     private final int[] firsts;
     private final byte[] kinds;
     private final int[] keys;
     private final int[] operands;
-    private final CodeNumbers keyNumbers = new CodeNumbers();
+    private final DenseValueIds keyNumbers = new DenseValueIds();
     private final int[] keyCodes;
     private final int[] writes;
     private final int initial;
@@ -137,23 +137,26 @@ public final class Transactions {
         int code = outcome == Outcome.OK
                 ? history.result(invocation)
                 : history.rows().value(invocation);
-        firsts[transaction + 1] = firsts[transaction] + (withSteps && Values.isVector(code) ? values.length(code) : 0);
+        firsts[transaction + 1] =
+                firsts[transaction] + (withSteps && ValueInterner.isVector(code) ? values.length(code) : 0);
         return code;
     }
 
     private void add(int transaction, int code) {
-        if (!Values.isVector(code)) {
+        if (!ValueInterner.isVector(code)) {
             throw malformed(transaction);
         }
         int length = values.length(code);
         for (int i = 0; i < length; i++) {
             int step = values.element(code, i);
-            if (!Values.isVector(step) || values.length(step) != 3 || values.element(step, 1) == Values.NIL) {
+            if (!ValueInterner.isVector(step)
+                    || values.length(step) != 3
+                    || values.element(step, 1) == ValueInterner.NIL) {
                 throw malformed(transaction);
             }
             int kind = function(values.element(step, 0));
             int operand = values.element(step, 2);
-            if (kind == NO_STEP || (kind == APPEND && operand == Values.NIL)) {
+            if (kind == NO_STEP || (kind == APPEND && operand == ValueInterner.NIL)) {
                 throw malformed(transaction);
             }
             if (kind == READ && outcome(transaction) != Outcome.OK) {
@@ -189,10 +192,10 @@ public final class Transactions {
 
     /** A list that was never appended to reads as nil. */
     private boolean isList(int operand) {
-        if (operand == Values.NIL) {
+        if (operand == ValueInterner.NIL) {
             return true;
         }
-        return Values.isVector(operand) && !values.contains(operand, Values.NIL);
+        return ValueInterner.isVector(operand) && !values.contains(operand, ValueInterner.NIL);
     }
 
     private MalformedOperation malformed(int transaction) {
@@ -242,7 +245,7 @@ public final class Transactions {
 
     /** The length of a list that was read. */
     public int length(int list) {
-        return list == Values.NIL ? 0 : values.length(list);
+        return list == ValueInterner.NIL ? 0 : values.length(list);
     }
 
     /** An element of a list that was read, from 0. */
@@ -252,7 +255,7 @@ public final class Transactions {
 
     /** Whether one list is a prefix of the other, longer one. */
     public boolean isBeginning(int list, int longer) {
-        return list == Values.NIL || list == longer || values.isBeginning(list, longer);
+        return list == ValueInterner.NIL || list == longer || values.isBeginning(list, longer);
     }
 
     /** The outcome of a transaction. */
@@ -299,7 +302,7 @@ public final class Transactions {
 
     /** An element, a list or a register's value, as EDN. */
     public String shown(int operand) {
-        if (operand == Values.NIL) {
+        if (operand == ValueInterner.NIL) {
             return lists ? "[]" : "nil";
         }
         return Edn.print(Objects.requireNonNull(values.value(operand)));

@@ -16,23 +16,24 @@ final class UnreadFields {
             "final?", "returned", "rebalance-log", "seek-to-beginning?", "sub-via", "poll-ms", "due", "level", "debug");
 
     /** These either stand in for one of Jepsen's keys, or say nothing about the outcome and the value. */
-    private static final Set<Part> HARMLESS = EnumSet.of(
-            Part.PROCESS,
-            Part.FUNCTION,
-            Part.TIME,
-            Part.DURATION,
-            Part.ERROR,
-            Part.KEY,
-            Part.NODE,
-            Part.TTL,
-            Part.LEASE);
+    private static final Set<FieldRole> HARMLESS = EnumSet.of(
+            FieldRole.PROCESS,
+            FieldRole.FUNCTION,
+            FieldRole.TIME,
+            FieldRole.DURATION,
+            FieldRole.ERROR,
+            FieldRole.KEY,
+            FieldRole.NODE,
+            FieldRole.TTL,
+            FieldRole.LEASE);
 
     private static final int NAMES_MAX = 50;
 
     private UnreadFields() {}
 
     /** The names in the order of their first use. A field that only repeats its event's type or value is left out. */
-    static List<String> of(EventColumns events, Details details, Values values, ProcessTable processes) {
+    static List<String> of(
+            EventColumns events, EventExtrasTable details, ValueInterner values, ProcessTable processes) {
         List<String> names = new ArrayList<>();
         IntSet settled = new IntOpenHashSet();
         for (int i = 0; i < events.detailedCount() && names.size() < NAMES_MAX; i++) {
@@ -44,10 +45,10 @@ final class UnreadFields {
             for (int at = 1; at < codes.size(); at += 2) {
                 int key = codes.getInt(at);
                 int value = codes.getInt(at + 1);
-                if (settled.contains(key) || value == Values.NIL || value == events.value(rank)) {
+                if (settled.contains(key) || value == ValueInterner.NIL || value == events.value(rank)) {
                     continue;
                 }
-                Part.Name name = Part.name(values.value(key));
+                FieldRole.Name name = FieldRole.name(values.value(key));
                 if (KNOWN.contains(name.text()) || HARMLESS.contains(name.part())) {
                     settled.add(key);
                 } else if (!repeats(events.type(rank), name.part(), values.value(value))) {
@@ -59,7 +60,8 @@ final class UnreadFields {
         return names;
     }
 
-    private static boolean repeats(EventType type, @Nullable Part part, @Nullable Object value) {
-        return (part == Part.TYPE || part == Part.STATUS) && type.word().equals(EventCodec.word(value));
+    private static boolean repeats(EventType type, @Nullable FieldRole part, @Nullable Object value) {
+        return (part == FieldRole.TYPE || part == FieldRole.STATUS)
+                && type.word().equals(EventCodec.word(value));
     }
 }

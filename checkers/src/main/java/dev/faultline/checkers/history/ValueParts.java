@@ -21,11 +21,11 @@ public final class ValueParts {
         this.wholes = new int[table.size()];
         this.firsts = new int[table.size()];
         Arrays.fill(firsts, NO_PAIR);
-        CodeNumbers numbers = new CodeNumbers();
+        DenseValueIds numbers = new DenseValueIds();
         for (int value = 0; value < wholes.length; value++) {
             int code = table.code(value);
             wholes[value] = numbers.of(code);
-            if (Values.isPair(code)) {
+            if (ValueInterner.isPair(code)) {
                 firsts[value] = numbers.of(table.values().first(code));
             }
         }

@@ -15,8 +15,8 @@ final class ValueScanner {
     /** Returned instead of a position or code if the fast path cannot read the input. */
     static final int NO = -1;
 
-    private static final long NIL = EightBytes.of("nil");
-    private static final long THREE = EightBytes.mask(3);
+    private static final long NIL = PackedToken.of("nil");
+    private static final long THREE = PackedToken.mask(3);
     private static final int DEPTH_MAX = 16;
     private static final int DIGITS_MAX = 18;
     private static final int SMALL_DIGITS = 8;
@@ -32,8 +32,8 @@ final class ValueScanner {
 
     private final ByteSource source;
     private final EdnParser parser;
-    private final Values values;
-    private final ByteNames<Integer> atoms = new ByteNames<>();
+    private final ValueInterner values;
+    private final ByteKeyedTable<Integer> atoms = new ByteKeyedTable<>();
 
     /** A direct-mapped cache of short keywords and their codes, indexed by six bits of their hash. */
     private final long[] shortWords = new long[64];
@@ -48,7 +48,7 @@ final class ValueScanner {
     private long number;
     private int code;
 
-    ValueScanner(ByteSource source, EdnParser parser, Values values) {
+    ValueScanner(ByteSource source, EdnParser parser, ValueInterner values) {
         this.source = source;
         this.parser = parser;
         this.values = values;
@@ -120,7 +120,7 @@ final class ValueScanner {
 
     /** The code of a keyword of up to eight bytes, such as the {@code :append} of every transaction, found by one comparison. */
     private int shortKeyword(byte[] b, int from, int to) {
-        long word = EightBytes.at(b, from) << (Byte.SIZE * (Long.BYTES - (to - from)));
+        long word = PackedToken.at(b, from) << (Byte.SIZE * (Long.BYTES - (to - from)));
         int slot = (int) ((word * 0x9E3779B97F4A7C15L) >>> 58);
         if (shortWords[slot] != word || shortCodes[slot] == NO) {
             shortWords[slot] = word;
@@ -166,7 +166,7 @@ final class ValueScanner {
                 return anyValue(from);
             }
         } while (depth > 0);
-        code = Values.NIL;
+        code = ValueInterner.NIL;
         return p;
     }
 
@@ -180,9 +180,9 @@ final class ValueScanner {
         if (lead >= '0' && lead <= '9') {
             end = natural(b, p);
             code = values.of(number);
-        } else if (lead == 'n' && (EightBytes.at(b, p) & THREE) == NIL) {
+        } else if (lead == 'n' && (PackedToken.at(b, p) & THREE) == NIL) {
             end = p + 3;
-            code = Values.NIL;
+            code = ValueInterner.NIL;
         } else if (lead == '-') {
             end = natural(b, p + 1);
             code = values.of(-number);
@@ -232,7 +232,7 @@ final class ValueScanner {
                 element = 10 * element + c - '0';
             }
             if (end > p && end - p <= SMALL_DIGITS && (c == ' ' || c == ']')) {
-                element = Values.small(element); // Long vectors mostly hold such numbers.
+                element = ValueInterner.small(element); // Long vectors mostly hold such numbers.
                 p = end;
             } else {
                 open = next;

@@ -5,15 +5,15 @@ import java.util.List;
 /** All fast paths, in the order in which they are tried. */
 final class FastPaths {
     static final List<FastPath> ALL = List.of(
-            new RegisterZones(),
-            new TextChains(),
-            new QueueOrder(),
-            new StackLayers(),
-            new PriorityOrder(),
-            new ElementSpans(),
-            new GrowingSet(),
-            new CounterSweep(),
-            new OwnerSessions());
+            new RegisterFastPath(),
+            new StringAppendFastPath(),
+            new QueueFastPath(),
+            new StackFastPath(),
+            new PriorityQueueFastPath(),
+            new SetFastPath(),
+            new GrowOnlySetFastPath(),
+            new CounterFastPath(),
+            new OwnerLockFastPath());
 
     private FastPaths() {}
 }

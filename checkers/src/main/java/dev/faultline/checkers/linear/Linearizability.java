@@ -30,7 +30,7 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
     private final Budget budget;
     private final KeyBy keyBy;
     private final String algorithm;
-    private final Tally.Detail detail;
+    private final PerKeyVerdicts.Detail detail;
     private final Set<String> ignored;
     private final Consumer<Verdict> early;
 
@@ -39,7 +39,7 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
             Budget budget,
             KeyBy keyBy,
             String algorithm,
-            Tally.Detail detail,
+            PerKeyVerdicts.Detail detail,
             Set<String> ignored,
             Consumer<Verdict> early) {
         this.model = model;
@@ -54,7 +54,13 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
     /** Creates a checker for one object whose initial state is the given model, with the default budget. */
     public static <S extends Model<S>> Linearizability<S> of(S model) {
         return new Linearizability<>(
-                model, Budget.DEFAULT, KeyBy.NONE, Algorithm.AUTO, Tally.Detail.STALE_READS, Set.of(), verdict -> {});
+                model,
+                Budget.DEFAULT,
+                KeyBy.NONE,
+                Algorithm.AUTO,
+                PerKeyVerdicts.Detail.STALE_READS,
+                Set.of(),
+                verdict -> {});
     }
 
     public Linearizability<S> budget(Budget newBudget) {
@@ -104,12 +110,13 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
      * longer than detecting it.
      */
     public Linearizability<S> unexplained() {
-        return new Linearizability<>(model, budget, keyBy, algorithm, Tally.Detail.VERDICT, ignored, early);
+        return new Linearizability<>(model, budget, keyBy, algorithm, PerKeyVerdicts.Detail.VERDICT, ignored, early);
     }
 
     /** Explains a violation, but leaves out the detail {@code staleness} of the finding, which takes some twenty more searches. */
     public Linearizability<S> withoutStaleReadCount() {
-        return new Linearizability<>(model, budget, keyBy, algorithm, Tally.Detail.EXPLANATION, ignored, early);
+        return new Linearizability<>(
+                model, budget, keyBy, algorithm, PerKeyVerdicts.Detail.EXPLANATION, ignored, early);
     }
 
     /**
@@ -141,7 +148,7 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
     @Override
     public Verdict check(History history) {
         // Staleness is a detail of the finding, which a verdict does not carry.
-        return (detail == Tally.Detail.STALE_READS ? withoutStaleReadCount() : this)
+        return (detail == PerKeyVerdicts.Detail.STALE_READS ? withoutStaleReadCount() : this)
                 .find(history)
                 .verdict();
     }
@@ -151,7 +158,7 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
         List<Operation> operations = checkedOps(history);
         try {
             requireKnownFunctions(operations);
-            Map<@Nullable Object, List<Operation>> byKey = Keys.partition(history, operations, keyBy);
+            Map<@Nullable Object, List<Operation>> byKey = OperationsByKey.partition(history, operations, keyBy);
             Map<String, Object> details = new LinkedHashMap<>();
             details.put("keys", byKey.size());
             details.put("operations", operations.size());
@@ -163,7 +170,7 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
 
     @Override
     public Optional<String> vacuity(History history) {
-        Refusable vacuity = new Refusable(model, keyBy);
+        VacuityCheck vacuity = new VacuityCheck(model, keyBy);
         return vacuity.any(checkedOps(history))
                 ? Optional.empty()
                 : vacuity.whatIsMissing(objects(history).values(), history.operations());
@@ -179,13 +186,13 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
         List<Operation> operations = checkedOps(history);
         requireKnownFunctions(operations);
         Map<String, List<Operation>> objects = new LinkedHashMap<>();
-        Keys.partition(history, operations, keyBy)
+        OperationsByKey.partition(history, operations, keyBy)
                 .forEach((key, ofKey) -> objects.put(keyBy.equals(KeyBy.NONE) ? "" : Edn.print(key), ofKey));
         return objects;
     }
 
     private List<Operation> checkedOps(History history) {
-        List<Operation> operations = Observations.judged(history, model);
+        List<Operation> operations = RelevantOperations.judged(history, model);
         return ignored.isEmpty()
                 ? operations
                 : operations.stream()
@@ -207,8 +214,10 @@ public final class Linearizability<S extends Model<S>> implements Checker, Tells
     }
 
     private Verdict decide(Map<@Nullable Object, List<Operation>> byKey, Map<String, Object> details) {
-        Tally<S> tally = new Tally<>(
-                new Decider<>(model, budget, Algorithm.paths(algorithm), Algorithm.searches(algorithm)), detail, early);
+        PerKeyVerdicts<S> tally = new PerKeyVerdicts<>(
+                new SingleObjectCheck<>(model, budget, Algorithm.paths(algorithm), Algorithm.searches(algorithm)),
+                detail,
+                early);
         byKey.forEach((key, operations) -> tally.judge(keyBy.equals(KeyBy.NONE) ? null : Edn.print(key), operations));
         Verdict verdict = tally.verdict();
         tally.addDetails(details);

@@ -127,7 +127,8 @@ public final class Regularity<S extends Model<S> & HoldsOneValue> implements Fin
         });
         return onlyReadsNeed
                 ? Verdict.valid()
-                : new ReadsOneByOne<>(key, operations, new Decider<>(model, budget, FastPaths.ALL, true)).judge();
+                : new PerReadCheck<>(key, operations, new SingleObjectCheck<>(model, budget, FastPaths.ALL, true))
+                        .judge();
     }
 
     @Override

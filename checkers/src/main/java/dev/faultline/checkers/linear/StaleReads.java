@@ -34,7 +34,7 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
     private static final long BYTES_PER_QUERY = 128 << 20;
 
     /** Returns null if the model is not a register or the history is too long. */
-    static <S extends Model<S>> @Nullable StaleReads of(List<Operation> operations, Decider<S> decider) {
+    static <S extends Model<S>> @Nullable StaleReads of(List<Operation> operations, SingleObjectCheck<S> decider) {
         if (!(decider.model() instanceof HoldsOneValue holder)
                 || !holder.isWritten()
                 || operations.size() > OPERATIONS_MAX) {
@@ -43,7 +43,8 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
         Budget budget = decider.budget();
         Budget small = budget.bytes(Math.min(budget.bytes(), BYTES_PER_QUERY));
         return new StaleReads(
-                versions(operations, holder, new Purse(small)), nanos(operations, holder, decider, new Purse(small)));
+                versions(operations, holder, new SharedBudget(small)),
+                nanos(operations, holder, decider, new SharedBudget(small)));
     }
 
     /** Describes the staleness, or returns the empty string if it is unknown. */
@@ -54,31 +55,31 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
         return parts.isEmpty() ? "" : "reads were up to " + String.join(" / ", parts) + " stale";
     }
 
-    private static OptionalInt versions(List<Operation> operations, HoldsOneValue holder, Purse allowance) {
+    private static OptionalInt versions(List<Operation> operations, HoldsOneValue holder, SharedBudget allowance) {
         long min = min(1, VERSIONS_MAX, lag -> {
-            Problem lagging = Preparation.prepare(operations, Recent.of(holder, (int) lag + 1));
-            return allowance.answer(budget -> new Portfolio(lagging, budget).run());
+            SearchProblem lagging = SearchProblemBuilder.prepare(operations, KAtomicRegister.of(holder, (int) lag + 1));
+            return allowance.answer(budget -> new SearchPortfolio(lagging, budget).run());
         });
         return allowance.isEmpty() || min < 0 ? OptionalInt.empty() : OptionalInt.of((int) min);
     }
 
     /** A budget that several checks share. One undecided check makes the whole measurement unknown. */
-    private static final class Purse {
+    private static final class SharedBudget {
         private final Budget budget;
         private long left = STEPS_IN_ALL;
 
-        Purse(Budget budget) {
+        SharedBudget(Budget budget) {
             this.budget = budget;
         }
 
-        boolean answer(Function<Budget, Search.Result> query) {
+        boolean answer(Function<Budget, LinearizationSearch.Result> query) {
             left = budget.end() == null ? left : 0;
             if (isEmpty()) {
                 return true; // true ends the caller's search soonest
             }
-            Search.Result result = query.apply(budget.atMost(left));
-            left = result instanceof Search.Exhausted ? 0 : left - Math.min(left, result.steps());
-            return result instanceof Search.Found;
+            LinearizationSearch.Result result = query.apply(budget.atMost(left));
+            left = result instanceof LinearizationSearch.Exhausted ? 0 : left - Math.min(left, result.steps());
+            return result instanceof LinearizationSearch.Found;
         }
 
         boolean isEmpty() {
@@ -87,7 +88,7 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
     }
 
     private static <S extends Model<S>> OptionalLong nanos(
-            List<Operation> operations, HoldsOneValue holder, Decider<S> decider, Purse allowance) {
+            List<Operation> operations, HoldsOneValue holder, SingleObjectCheck<S> decider, SharedBudget allowance) {
         long last = 0;
         for (Operation operation : operations) {
             if (operation.invokedAt() < 0 || (operation.isOk() && operation.completedAt() < operation.invokedAt())) {
@@ -96,7 +97,7 @@ record StaleReads(OptionalInt versions, OptionalLong nanos) {
             last = Math.max(last, Math.max(operation.invokedAt(), operation.completedAt()));
         }
         long min = min(1, last / UNIT_NANOS + 1, units -> {
-            List<Operation> earlier = EarlierReads.by(units * UNIT_NANOS, operations, holder);
+            List<Operation> earlier = DeltaRelaxation.by(units * UNIT_NANOS, operations, holder);
             return allowance.answer(budget -> decider.decide(earlier, budget).result());
         });
         return allowance.isEmpty() || min < 0 ? OptionalLong.empty() : OptionalLong.of(min * UNIT_NANOS);

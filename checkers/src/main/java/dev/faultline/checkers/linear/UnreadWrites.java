@@ -1,7 +1,7 @@
 package dev.faultline.checkers.linear;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.HoldsKeys;
+import dev.faultline.checkers.internal.MultiKeyModel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,16 +21,16 @@ import java.util.Set;
  * kept operation that needs this key has put the needed entry, so it was kept, and the operation still finds its value.
  */
 final class UnreadWrites {
-    private final HoldsKeys model;
+    private final MultiKeyModel model;
 
     /** For each entry, the latest end of a kept operation that needs it. */
-    private final Map<HoldsKeys.Entry, Integer> neededUntil = new HashMap<>();
+    private final Map<MultiKeyModel.Entry, Integer> neededUntil = new HashMap<>();
 
-    private UnreadWrites(HoldsKeys model) {
+    private UnreadWrites(MultiKeyModel model) {
         this.model = model;
     }
 
-    static List<Operation> removed(List<Operation> operations, HoldsKeys model) {
+    static List<Operation> removed(List<Operation> operations, MultiKeyModel model) {
         List<Operation> crashed =
                 operations.stream().filter(operation -> !operation.isOk()).toList();
         if (crashed.isEmpty()) {
@@ -72,11 +72,11 @@ final class UnreadWrites {
     }
 
     private boolean mayBeRead(Operation crashed) {
-        for (HoldsKeys.Entry put : model.puts(crashed)) {
+        for (MultiKeyModel.Entry put : model.puts(crashed)) {
             int until = Math.max(
                     neededUntil.getOrDefault(put, -1),
-                    neededUntil.getOrDefault(new HoldsKeys.Entry(put.key(), HoldsKeys.ANY), -1));
-            if (until > crashed.invokedRank() || HoldsKeys.ANY.equals(put.value())) {
+                    neededUntil.getOrDefault(new MultiKeyModel.Entry(put.key(), MultiKeyModel.ANY), -1));
+            if (until > crashed.invokedRank() || MultiKeyModel.ANY.equals(put.value())) {
                 return true;
             }
         }

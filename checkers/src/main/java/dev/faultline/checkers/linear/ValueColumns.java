@@ -18,22 +18,22 @@ final class ValueColumns {
 
     final int valueCount;
 
-    private final Numbers<Object> values;
+    private final ValueNumbering<Object> values;
 
     ValueColumns(List<Operation> operations, HoldsOneValue model) {
-        this(operations, model, new Numbers<>());
+        this(operations, model, new ValueNumbering<>());
     }
 
     /** Wraps columns that the caller filled with its own numbering of values. */
     ValueColumns(int[] needed, int[] put, int initial, int valueCount) {
-        this.values = new Numbers<>();
+        this.values = new ValueNumbering<>();
         this.needed = needed;
         this.put = put;
         this.initial = initial;
         this.valueCount = valueCount;
     }
 
-    private ValueColumns(List<Operation> operations, HoldsOneValue model, Numbers<Object> values) {
+    private ValueColumns(List<Operation> operations, HoldsOneValue model, ValueNumbering<Object> values) {
         this.values = values;
         this.needed = new int[operations.size()];
         this.put = new int[operations.size()];

@@ -28,17 +28,20 @@ record Violation<S extends Model<S>>(
         Operation misfit,
         List<Operation> prefix,
         @Nullable Cause unfinished,
-        Search.Impossible impossible,
-        Search.@Nullable Found before,
+        LinearizationSearch.Impossible impossible,
+        LinearizationSearch.@Nullable Found before,
         List<Operation> clashing,
-        Decider<S> decider) {
+        SingleObjectCheck<S> decider) {
 
     private static final int OPERATIONS_MAX = 6;
 
     /** Finds the shortest non-linearizable prefix of a history that is known to be non-linearizable. */
     static <S extends Model<S>> Violation<S> locate(
-            @Nullable String key, List<Operation> operations, Search.Impossible found, Decider<S> decider) {
-        return new Prefixes<>(operations, found, decider).shortestBad(key);
+            @Nullable String key,
+            List<Operation> operations,
+            LinearizationSearch.Impossible found,
+            SingleObjectCheck<S> decider) {
+        return new ShortestInvalidPrefix<>(operations, found, decider).shortestBad(key);
     }
 
     S model() {
@@ -84,7 +87,7 @@ record Violation<S extends Model<S>>(
         Violation<S> first = sorted.get(0);
         return new Invalid(
                 located.isEmpty() && first.unfinished != null
-                        ? Unlocated.of(first, first.unfinished)
-                        : Telling.of(located.get(0), located.subList(1, located.size())));
+                        ? UnlocatedWitness.of(first, first.unfinished)
+                        : WitnessBuilder.of(located.get(0), located.subList(1, located.size())));
     }
 }

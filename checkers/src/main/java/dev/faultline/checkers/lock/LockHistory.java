@@ -20,7 +20,7 @@ final class LockHistory {
     private final List<Operation> acquisitions = new ArrayList<>();
     private final List<Operation> writes = new ArrayList<>();
     private final List<Operation> reads = new ArrayList<>();
-    private final Map<Long, Hold> holds = new LinkedHashMap<>();
+    private final Map<Long, HoldInterval> holds = new LinkedHashMap<>();
     private final List<Operation> underToken = new ArrayList<>();
 
     private LockHistory(String lock) {
@@ -49,7 +49,7 @@ final class LockHistory {
             case "acquire" -> {
                 if (operation.isOk()) {
                     acquisitions.add(operation);
-                    holds.putIfAbsent(token(operation), new Hold(operation));
+                    holds.putIfAbsent(token(operation), new HoldInterval(operation));
                 }
             }
             case "write" -> {
@@ -88,7 +88,7 @@ final class LockHistory {
         return acquisitions;
     }
 
-    Iterable<Hold> holds() {
+    Iterable<HoldInterval> holds() {
         return holds.values();
     }
 
@@ -96,7 +96,7 @@ final class LockHistory {
         return holds.size();
     }
 
-    Optional<Hold> hold(long token) {
+    Optional<HoldInterval> hold(long token) {
         return Optional.ofNullable(holds.get(token));
     }
 
@@ -104,22 +104,22 @@ final class LockHistory {
      * Returns the certain effects: acknowledged writes, and reads. A read's effect starts no earlier than the first
      * write under the token that it observed. A write of unknown outcome thus counts through the reads that saw it.
      */
-    List<Effect> effects() {
+    List<TokenEvidence> effects() {
         Map<Long, Integer> firstWrites = new HashMap<>();
-        List<Effect> effects = new ArrayList<>();
+        List<TokenEvidence> effects = new ArrayList<>();
         for (Operation write : writes) {
             firstWrites.merge(token(write), write.invokedRank(), Math::min);
             if (write.isOk()) {
-                effects.add(new Effect(write, token(write), write.invokedRank(), write.completedRank()));
+                effects.add(new TokenEvidence(write, token(write), write.invokedRank(), write.completedRank()));
             }
         }
         for (Operation read : reads) {
             long token = token(read);
-            int written = firstWrites.getOrDefault(token, token == Effect.NOBODY ? -1 : Operation.NEVER);
+            int written = firstWrites.getOrDefault(token, token == TokenEvidence.NOBODY ? -1 : Operation.NEVER);
             if (written > read.completedRank()) {
                 throw new MalformedOperation(read + ": no client had written under the token " + token);
             }
-            effects.add(new Effect(read, token, Math.max(read.invokedRank(), written), read.completedRank()));
+            effects.add(new TokenEvidence(read, token, Math.max(read.invokedRank(), written), read.completedRank()));
         }
         return effects;
     }
@@ -131,7 +131,7 @@ final class LockHistory {
             case "write" -> number(operation, pair(operation, value).first());
             case "read" ->
                 value == null
-                        ? Effect.NOBODY
+                        ? TokenEvidence.NOBODY
                         : number(operation, pair(operation, value).first());
             default -> number(operation, value);
         };

@@ -60,7 +60,7 @@ public record MutualExclusion(long leaseMillis) implements FindingChecker, Tells
     public Finding find(History history) {
         return FindingChecker.unlessMalformed(name(), () -> {
             List<LockHistory> locks = LockHistory.of(history);
-            Overlaps overlaps = Overlaps.in(locks);
+            HolderOverlaps overlaps = HolderOverlaps.in(locks);
             Map<String, Object> details = new LinkedHashMap<>();
             details.put("locks", locks.size());
             details.put("holds", locks.stream().mapToInt(LockHistory::holdCount).sum());
@@ -98,16 +98,17 @@ public record MutualExclusion(long leaseMillis) implements FindingChecker, Tells
     }
 
     private static Inversion tokens(LockHistory lock) {
-        List<Effect> acquired = new ArrayList<>();
+        List<TokenEvidence> acquired = new ArrayList<>();
         for (Operation operation : lock.acquisitions()) {
-            acquired.add(new Effect(
+            acquired.add(new TokenEvidence(
                     operation, LockHistory.token(operation), operation.invokedRank(), operation.completedRank()));
         }
         return Inversion.earliest(acquired, true);
     }
 
     /** Two effects whose tokens contradict real time: the one with the newer token ended before the other began. */
-    record Inversion(@Nullable Effect newer, @Nullable Effect older) {
+    record Inversion(
+            @Nullable TokenEvidence newer, @Nullable TokenEvidence older) {
         private static final Inversion NONE = new Inversion(null, null);
 
         boolean exists() {
@@ -119,19 +120,19 @@ public record MutualExclusion(long leaseMillis) implements FindingChecker, Tells
          *
          * @param distinct whether two effects with the same token are also a violation, regardless of their times
          */
-        static Inversion earliest(List<Effect> effects, boolean distinct) {
-            List<Effect> byEnd = sorted(effects, Comparator.comparingInt(Effect::to));
-            Map<Long, Effect> seen = new LinkedHashMap<>();
+        static Inversion earliest(List<TokenEvidence> effects, boolean distinct) {
+            List<TokenEvidence> byEnd = sorted(effects, Comparator.comparingInt(TokenEvidence::to));
+            Map<Long, TokenEvidence> seen = new LinkedHashMap<>();
             Inversion earliest = NONE;
-            Effect greatest = null;
+            TokenEvidence greatest = null;
             int ended = 0;
-            for (Effect effect : sorted(effects, Comparator.comparingInt(Effect::from))) {
+            for (TokenEvidence effect : sorted(effects, Comparator.comparingInt(TokenEvidence::from))) {
                 for (; ended < byEnd.size() && byEnd.get(ended).precedes(effect); ended++) {
-                    Effect over = byEnd.get(ended);
+                    TokenEvidence over = byEnd.get(ended);
                     greatest = greatest == null || over.showsMoreThan(greatest) ? over : greatest;
                 }
-                Effect same = distinct ? seen.putIfAbsent(effect.token(), effect) : null;
-                Effect against = greatest != null && greatest.token() > effect.token() ? greatest : same;
+                TokenEvidence same = distinct ? seen.putIfAbsent(effect.token(), effect) : null;
+                TokenEvidence against = greatest != null && greatest.token() > effect.token() ? greatest : same;
                 if (against != null && (earliest.older == null || effect.to() < earliest.older.to())) {
                     earliest = new Inversion(against, effect);
                 }
@@ -139,7 +140,7 @@ public record MutualExclusion(long leaseMillis) implements FindingChecker, Tells
             return earliest;
         }
 
-        private static List<Effect> sorted(List<Effect> effects, Comparator<Effect> order) {
+        private static List<TokenEvidence> sorted(List<TokenEvidence> effects, Comparator<TokenEvidence> order) {
             return effects.stream().sorted(order).toList();
         }
     }

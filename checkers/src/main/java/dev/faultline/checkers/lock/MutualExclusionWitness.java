@@ -1,6 +1,6 @@
 package dev.faultline.checkers.lock;
 
-import static dev.faultline.checkers.internal.Callers.who;
+import static dev.faultline.checkers.internal.CallerNames.who;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
@@ -43,7 +43,7 @@ public record MutualExclusionWitness(
      */
     public record Holder(Operation acquired, long renewedAt, long silentFrom, long silentTo) {
 
-        static Holder of(Hold hold, Operation last) {
+        static Holder of(HoldInterval hold, Operation last) {
             long from = hold.acquired().completedAt();
             long to = from;
             // Report the longest pause rather than the last, because several late operations may follow a pause.
@@ -63,8 +63,8 @@ public record MutualExclusionWitness(
     }
 
     static MutualExclusionWitness of(LockHistory lock, MutualExclusion.Inversion inversion, long leaseMillis) {
-        Effect older = Objects.requireNonNull(inversion.older());
-        Effect newer = Objects.requireNonNull(inversion.newer());
+        TokenEvidence older = Objects.requireNonNull(inversion.older());
+        TokenEvidence newer = Objects.requireNonNull(inversion.newer());
         return new MutualExclusionWitness(
                 lock.lock(),
                 older.operation(),
@@ -144,11 +144,11 @@ public record MutualExclusionWitness(
         long token = LockHistory.token(operation);
         String what = switch (operation.function()) {
             case "acquire" -> "a lock acquisition";
-            case "read" -> token == Effect.NOBODY ? "a read of nothing" : "a read of what was written";
+            case "read" -> token == TokenEvidence.NOBODY ? "a read of nothing" : "a read of what was written";
             case "write" -> "a write of " + written(operation);
             default -> "the operation " + operation.function() + " " + written(operation);
         };
-        return what + (token == Effect.NOBODY ? "" : " under token " + token);
+        return what + (token == TokenEvidence.NOBODY ? "" : " under token " + token);
     }
 
     private static String written(Operation write) {

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
  * A FIFO queue with enqueue, dequeue and peek. A dequeue or peek of nil found the queue empty; a crashed dequeue
  * removes the head, if there is one.
  *
- * <p>A state is a range of a {@link Chain}, so a step takes logarithmic time.
+ * <p>A state is a range of a {@link PersistentList}, so a step takes logarithmic time.
  */
 public final class FifoQueue implements Model<FifoQueue> {
-    private final Chain newest;
+    private final PersistentList newest;
 
     /** The link that was dequeued last; the head is its successor. */
-    private final Chain gone;
+    private final PersistentList gone;
 
     private final int hash;
 
     /** An empty queue. */
     public FifoQueue() {
-        this(Chain.ROOT, Chain.ROOT);
+        this(PersistentList.ROOT, PersistentList.ROOT);
     }
 
-    private FifoQueue(Chain newest, Chain gone) {
+    private FifoQueue(PersistentList newest, PersistentList gone) {
         this.newest = newest;
         this.gone = gone;
         this.hash = newest.hashSince(gone);
@@ -89,7 +89,7 @@ public final class FifoQueue implements Model<FifoQueue> {
         return other instanceof FifoQueue that
                 && hash == that.hash
                 && size() == that.size()
-                && Chain.sameLast(size(), newest, that.newest);
+                && PersistentList.sameLast(size(), newest, that.newest);
     }
 
     @Override

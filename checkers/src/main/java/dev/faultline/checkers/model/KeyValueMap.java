@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Pair;
-import dev.faultline.checkers.internal.HoldsKeys;
+import dev.faultline.checkers.internal.MultiKeyModel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * is the result; for cas, it is {@code [expected new]}; delete ignores v and also accepts the key alone. A missing key
  * holds nil, so a get of nil observes that the key is missing. Deleting a missing key is legal.
  */
-public final class KeyValueMap implements Model<KeyValueMap>, HoldsKeys {
+public final class KeyValueMap implements Model<KeyValueMap>, MultiKeyModel {
     private final PersistentMap<Object> values;
 
     /** An empty store. */

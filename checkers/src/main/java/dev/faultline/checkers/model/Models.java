@@ -66,8 +66,8 @@ public final class Models {
      */
     public static Optional<Model<?>> ownedByValue(String name) {
         return switch (name) {
-            case "owner-mutex" -> Optional.of(new ValueOwner<>(new OwnerMutex()));
-            case "reentrant-mutex" -> Optional.of(new ValueOwner<>(new ReentrantMutex()));
+            case "owner-mutex" -> Optional.of(new OwnerInValueLock<>(new OwnerMutex()));
+            case "reentrant-mutex" -> Optional.of(new OwnerInValueLock<>(new ReentrantMutex()));
             default -> Optional.empty();
         };
     }

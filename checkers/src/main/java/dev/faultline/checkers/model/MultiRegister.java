@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.HoldsKeys;
+import dev.faultline.checkers.internal.MultiKeyModel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * instead. A register that was never written holds nil. A read of nil gives no information and is legal in every state,
  * unless nil counts as a value.
  */
-public final class MultiRegister implements Model<MultiRegister>, HoldsKeys {
+public final class MultiRegister implements Model<MultiRegister>, MultiKeyModel {
     private final PersistentMap<Object> values;
 
     /** Whether a completed read of nil means that no value was stored. */

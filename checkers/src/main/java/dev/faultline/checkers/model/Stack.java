@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * if there is one.
  */
 public final class Stack implements Model<Stack> {
-    private final Chain top;
+    private final PersistentList top;
 
     /** An empty stack. */
     public Stack() {
-        this(Chain.ROOT);
+        this(PersistentList.ROOT);
     }
 
-    private Stack(Chain top) {
+    private Stack(PersistentList top) {
         this.top = top;
     }
 
@@ -65,19 +65,19 @@ public final class Stack implements Model<Stack> {
         return other instanceof Stack that
                 && top.depth == that.top.depth
                 && hashCode() == that.hashCode()
-                && Chain.sameLast(top.depth, top, that.top);
+                && PersistentList.sameLast(top.depth, top, that.top);
     }
 
     @Override
     public int hashCode() {
-        return top.hashSince(Chain.ROOT);
+        return top.hashSince(PersistentList.ROOT);
     }
 
     /** Lists the elements, top first. */
     @Override
     public String describe() {
         List<@Nullable Object> content = new ArrayList<>();
-        for (Chain link = top; link.depth > 0; link = link.before()) {
+        for (PersistentList link = top; link.depth > 0; link = link.before()) {
             content.add(link.value);
         }
         return Edn.print(Collections.unmodifiableList(content));

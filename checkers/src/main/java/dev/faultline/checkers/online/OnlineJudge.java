@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a history while it is still being recorded. The events so far form a history whose open operations have an
- * unknown outcome. For the checkers that {@link Early} names, an invalid prefix makes the whole history invalid.
+ * unknown outcome. For the checkers that {@link PrefixClosedCheckers} names, an invalid prefix makes the whole history invalid.
  *
  * <p>Each independent object is checked again after it has new events. Where the checker allows it, an object's past is
- * reduced to what its future can depend on ({@link Cut}). The check is sound: every reported violation is also one of
+ * reduced to what its future can depend on ({@link PrefixCompactor}). The check is sound: every reported violation is also one of
  * the whole history. {@link #forgotten} lists the cases in which it is not complete.
  *
  * <p>Not thread-safe.
  */
 public final class OnlineJudge {
-    private final Early early;
+    private final PrefixClosedCheckers early;
     private final Limits limits;
-    private final Map<@Nullable Object, ObjectSoFar> objects = new LinkedHashMap<>();
-    private final Set<ObjectSoFar> changed = new LinkedHashSet<>();
-    private final Map<ProcessId, ObjectSoFar> open = new HashMap<>();
-    private final Written written = new Written();
+    private final Map<@Nullable Object, ObjectPrefix> objects = new LinkedHashMap<>();
+    private final Set<ObjectPrefix> changed = new LinkedHashSet<>();
+    private final Map<ProcessId, ObjectPrefix> open = new HashMap<>();
+    private final InvokedWrites written = new InvokedWrites();
     private long remembered;
     private long cuts;
     private boolean overwhelmed;
@@ -49,7 +49,7 @@ public final class OnlineJudge {
         private static final Limits DEFAULT = new Limits(4_000, 4_000_000);
     }
 
-    private OnlineJudge(Early early, Limits limits) {
+    private OnlineJudge(PrefixClosedCheckers early, Limits limits) {
         this.early = early;
         this.limits = limits;
     }
@@ -61,11 +61,13 @@ public final class OnlineJudge {
 
     /** Whether the checker is known to check each key separately, every value being {@code [key v]}. */
     public static boolean judgesKeysApart(Checker checker) {
-        return Early.of(checker).filter(Early::keyed).isPresent();
+        return PrefixClosedCheckers.of(checker)
+                .filter(PrefixClosedCheckers::keyed)
+                .isPresent();
     }
 
     static Optional<OnlineJudge> of(Checker checker, Limits limits) {
-        return Early.of(checker).map(early -> new OnlineJudge(early, limits));
+        return PrefixClosedCheckers.of(checker).map(early -> new OnlineJudge(early, limits));
     }
 
     /**
@@ -77,7 +79,7 @@ public final class OnlineJudge {
         if (overwhelmed) {
             return;
         }
-        ObjectSoFar object = object(event);
+        ObjectPrefix object = object(event);
         remembered += object.add(early.anyOrder() ? written.explained(event) : event);
         if (event.type() == EventType.OK || event.type() == EventType.FAIL) {
             changed.add(object);
@@ -91,12 +93,12 @@ public final class OnlineJudge {
      * Finds the event's object. A completion goes to the object of its invocation; if it names another key, the checker
      * deals with that.
      */
-    private ObjectSoFar object(Event event) {
-        ObjectSoFar pending = event.type() == EventType.INVOKE ? null : open.remove(event.process());
+    private ObjectPrefix object(Event event) {
+        ObjectPrefix pending = event.type() == EventType.INVOKE ? null : open.remove(event.process());
         if (pending != null) {
             return pending;
         }
-        ObjectSoFar object = objects.computeIfAbsent(early.key(event.value()), key -> new ObjectSoFar());
+        ObjectPrefix object = objects.computeIfAbsent(early.key(event.value()), key -> new ObjectPrefix());
         open.put(event.process(), object);
         return object;
     }
@@ -111,9 +113,9 @@ public final class OnlineJudge {
      * check. The total cost of repeated checks then stays within a constant factor of a single check.
      */
     public Optional<String> judge(double growth) {
-        List<ObjectSoFar> due =
+        List<ObjectPrefix> due =
                 changed.stream().filter(object -> object.hasGrownBy(growth)).toList();
-        for (ObjectSoFar object : due) {
+        for (ObjectPrefix object : due) {
             changed.remove(object);
             Verdict verdict = early.checker().check(object.history());
             if (verdict instanceof Invalid invalid) {
@@ -141,7 +143,7 @@ public final class OnlineJudge {
     }
 
     /** Compacts the object only if it has no unchecked results, because discarded events cannot be checked later. */
-    private void cut(ObjectSoFar object) {
+    private void cut(ObjectPrefix object) {
         if (!changed.contains(object)) {
             long fewer = object.cut(early.cut());
             remembered -= fewer;

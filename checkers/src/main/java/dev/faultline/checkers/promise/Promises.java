@@ -56,8 +56,8 @@ public final class Promises {
 
     private List<Promise> all(String model, KeyBy keyBy) {
         return switch (model) {
-            case "list-append" -> IsolationPromises.of(level -> new ListAppendChecker().at(level));
-            case "rw-register" -> IsolationPromises.of(level -> new RwRegisterChecker().at(level));
+            case "list-append" -> IsolationGuarantees.of(level -> new ListAppendChecker().at(level));
+            case "rw-register" -> IsolationGuarantees.of(level -> new RwRegisterChecker().at(level));
             case "register" -> registers(keyBy);
             // Checkers that do not partition by key would mistake keys for values.
             case "set", "set-full" ->

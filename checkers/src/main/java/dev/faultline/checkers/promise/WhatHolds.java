@@ -97,7 +97,7 @@ public final class WhatHolds implements FindingChecker {
             }
         });
         if (!broken.isEmpty()) {
-            return Verdict.invalid(new BrokenPromises(kept, broken, open));
+            return Verdict.invalid(new ViolatedGuarantees(kept, broken, open));
         }
         boolean unread = verdicts.values().stream()
                 .anyMatch(

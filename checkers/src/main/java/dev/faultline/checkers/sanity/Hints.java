@@ -17,15 +17,15 @@ import java.util.function.Function;
  */
 public final class Hints {
     /** The detectors, most reliable first. Only the first hint is reported, because further ones would be noise. */
-    private static final List<Function<Suspect, Optional<Hint>>> SUSPICIONS = List.of(
-            OtherTransactions::hint,
-            ForgottenKeys::hint,
-            StrangeFunctions::hint,
-            LockValues::hint,
-            JoinedFiles::hint,
-            UnwrittenValues::hint,
-            FullStores::hint,
-            BlankReads::hint);
+    private static final List<Function<SuspectVerdict, Optional<Hint>>> SUSPICIONS = List.of(
+            TransactionModelHint::hint,
+            MissingKeysHint::hint,
+            UnsupportedFunctionHint::hint,
+            LockValueHint::hint,
+            ConcatenatedFilesHint::hint,
+            UnwrittenValueHint::hint,
+            PreexistingDataHint::hint,
+            NilReadsHint::hint);
 
     private Hints() {}
 
@@ -39,9 +39,9 @@ public final class Hints {
         if (timedOut.getAsBoolean()) {
             return Optional.empty();
         }
-        Suspect suspect = new Suspect(history, model, keyBy, verdict, timedOut);
+        SuspectVerdict suspect = new SuspectVerdict(history, model, keyBy, verdict, timedOut);
         if (verdict instanceof Valid) {
-            return VanishedValues.hint(suspect);
+            return VanishedValueHint.hint(suspect);
         }
         return SUSPICIONS.stream()
                 .map(suspicion -> suspicion.apply(suspect))
@@ -51,21 +51,21 @@ public final class Hints {
 
     /** The likely mistake behind a valid verdict on a key-value store whose gets of nil were left out: one shows a lost value. */
     public static Optional<Hint> ofIgnoredNils(History history, Model<?> model, KeyBy keyBy, BooleanSupplier timedOut) {
-        return VanishedValues.ofStore(new Suspect(history, model, keyBy, Verdict.valid(), timedOut));
+        return VanishedValueHint.ofStore(new SuspectVerdict(history, model, keyBy, Verdict.valid(), timedOut));
     }
 
     /** The likely mistake behind an invalid verdict on a set: its elements were added as one type and read as another. */
     public static Optional<Hint> ofElements(History history, KeyBy keyBy) {
-        return UnwrittenValues.ofElements(history, keyBy);
+        return UnwrittenValueHint.ofElements(history, keyBy);
     }
 
     /** The likely mistake behind {@code thin-air} reads of transactions on registers: the registers did not begin with nil. */
     public static Optional<Hint> ofThinAirReads(History history) {
-        return UnwrittenValues.ofTransactions(history);
+        return UnwrittenValueHint.ofTransactions(history);
     }
 
     /** The likely mistake behind a verdict on transactions that append to lists. */
     public static Optional<Hint> ofTransactions(History history, Verdict verdict) {
-        return OtherTransactions.hint(history, verdict);
+        return TransactionModelHint.hint(history, verdict);
     }
 }

@@ -103,7 +103,7 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
 
     /** Guesses the model. The result is empty if no model or checker supports all functions of the history. */
     public static Optional<Likeness> of(History history) {
-        List<Operation> operations = Sample.of(history);
+        List<Operation> operations = HistorySample.of(history);
         Set<String> used = Functions.judged(history);
         if (used.isEmpty()) {
             return Optional.empty();
@@ -134,7 +134,7 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
 
     /** Whether there is a key beside the values, unless gets ask for a key in their values as well. */
     private static boolean hasOneKey(History history, List<Operation> operations) {
-        return ForgottenKeys.areInOwnField(history, operations)
+        return MissingKeysHint.areInOwnField(history, operations)
                 && operations.stream().noneMatch(call -> call.function().equals("get") && hasKeyArgument(call));
     }
 
@@ -150,11 +150,12 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
         boolean steps = operations.stream()
                 .anyMatch(call -> call.value() instanceof Map
                         ? call.function().equals("read") && call.argument() instanceof Map
-                        : Part.of(call).anyMatch(part -> BY_STEPS.contains(part.function())));
+                        : TransactionStep.of(call).anyMatch(part -> BY_STEPS.contains(part.function())));
         return steps
                 ? operations
                 : operations.stream()
-                        .map(call -> Part.of(call).findAny().isPresent() ? call.with(List.of(), List.of()) : call)
+                        .map(call ->
+                                TransactionStep.of(call).findAny().isPresent() ? call.with(List.of(), List.of()) : call)
                         .toList();
     }
 
@@ -166,8 +167,8 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
         return BY_STEPS.containsAll(used)
                 && operations.stream()
                         .allMatch(call -> call.value() instanceof List
-                                && Part.of(call).findAny().isPresent())
-                && (used.contains("txn") || used.contains("w") || hasPart(operations, Part::appends));
+                                && TransactionStep.of(call).findAny().isPresent())
+                && (used.contains("txn") || used.contains("w") || hasPart(operations, TransactionStep::appends));
     }
 
     /** For a keyed history, prefers models and the checkers that support keys. */
@@ -189,13 +190,13 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
         // A sample of only reads says little, so use all transactions in that case.
         List<Operation> operations =
                 hasPart(sample, part -> part.appends() || part.writes() || part.sends()) ? sample : history.judged();
-        if (hasPart(operations, Part::appends)) {
+        if (hasPart(operations, TransactionStep::appends)) {
             return Optional.of(List.of("list-append"));
         }
         if (hasPart(operations, part -> part.sends() || part.function().equals("poll"))) {
             return Optional.of(List.of("log"));
         }
-        if (hasPart(operations, Part::writes)) {
+        if (hasPart(operations, TransactionStep::writes)) {
             return Optional.of(
                     writesAgain(history)
                             ? List.of("multi-register")
@@ -216,7 +217,7 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
                 for (int step = all.first(transaction); step < all.first(transaction + 1); step++) {
                     if (all.kind(step) == Transactions.WRITE
                             && all.outcome(transaction) != Outcome.FAIL
-                            && !written.add(UnwrittenValues.place(all, step))) {
+                            && !written.add(UnwrittenValueHint.place(all, step))) {
                         return true;
                     }
                 }
@@ -231,17 +232,17 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
     private static boolean writesAgain(List<Operation> operations) {
         Set<List<@Nullable Object>> written = new HashSet<>();
         return operations.stream()
-                .flatMap(Part::of)
-                .filter(Part::writes)
+                .flatMap(TransactionStep::of)
+                .filter(TransactionStep::writes)
                 .anyMatch(write -> !written.add(Arrays.asList(write.key(), write.value())));
     }
 
-    private static boolean hasPart(List<Operation> operations, Predicate<Part> which) {
-        return operations.stream().flatMap(Part::of).anyMatch(which);
+    private static boolean hasPart(List<Operation> operations, Predicate<TransactionStep> which) {
+        return operations.stream().flatMap(TransactionStep::of).anyMatch(which);
     }
 
     private static KeyBy keys(History history, List<Operation> sample, Set<String> used) {
-        return ForgottenKeys.where(history, sample)
+        return MissingKeysHint.where(history, sample)
                 .filter(place -> !OF_STORES.containsAll(used) || !place.equals(KeyBy.VALUE_TUPLE))
                 .orElse(KeyBy.NONE);
     }
@@ -287,8 +288,8 @@ public record Likeness(String model, KeyBy keyBy, List<String> others) {
     private static boolean writesKeysOnce(List<Operation> operations) {
         List<@Nullable Object> keys = operations.stream()
                 .filter(call -> call.function().equals("write"))
-                .flatMap(Part::of)
-                .<@Nullable Object>map(Part::key)
+                .flatMap(TransactionStep::of)
+                .<@Nullable Object>map(TransactionStep::key)
                 .toList();
         return !keys.isEmpty()
                 && new HashSet<>(keys).size() == keys.size()

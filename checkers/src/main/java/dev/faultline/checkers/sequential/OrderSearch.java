@@ -27,7 +27,7 @@ final class OrderSearch<S extends Model<S>> {
     private final Transitions transitions;
     private final Budget budget;
     private final int chains;
-    private final Visited visited;
+    private final VisitedSet visited;
 
     /** The number of placed operations in each chain, followed by the state. */
     private final int[] configuration;
@@ -47,7 +47,7 @@ final class OrderSearch<S extends Model<S>> {
     private long steps;
     private long turns;
 
-    OrderSearch(ProcessOrder order, Saturation.Inferred inferred, S model, Budget budget) {
+    OrderSearch(ProcessOrder order, ConstraintSaturation.Inferred inferred, S model, Budget budget) {
         int size = order.operations.size();
         this.order = order;
         this.before = inferred.before();
@@ -55,7 +55,7 @@ final class OrderSearch<S extends Model<S>> {
         this.transitions = new ModelTransitions<>(model, order.samples);
         this.budget = budget;
         this.chains = order.chains.size();
-        this.visited = new Visited(chains + 1);
+        this.visited = new VisitedSet(chains + 1);
         this.configuration = new int[chains + 1];
         this.needsLeft = new int[order.valueCount];
         this.putsLeft = new int[order.valueCount];

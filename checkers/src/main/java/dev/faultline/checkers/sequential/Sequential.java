@@ -97,7 +97,7 @@ public final class Sequential<S extends Model<S>> implements FindingChecker, Tel
      */
     public Verdict judge(String key, List<Operation> operations) {
         ProcessOrder order = new ProcessOrder(operations, model);
-        Saturation.Inferred inferred = Saturation.of(order, budget.steps());
+        ConstraintSaturation.Inferred inferred = ConstraintSaturation.of(order, budget.steps());
         if (!inferred.cycle().isEmpty()) {
             List<Operation> cycle =
                     inferred.cycle().stream().map(order.operations::get).toList();

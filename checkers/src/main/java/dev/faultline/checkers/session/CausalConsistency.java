@@ -40,27 +40,27 @@ public final class CausalConsistency implements Checker, TellsVacuity {
     private static final int EVERY_SESSION = -1;
 
     private final Causality level;
-    private final Registers registers;
+    private final RegisterAnalysis registers;
     private final Budget budget;
 
-    private CausalConsistency(Causality level, Registers registers, Budget budget) {
+    private CausalConsistency(Causality level, RegisterAnalysis registers, Budget budget) {
         this.level = level;
         this.registers = registers;
         this.budget = budget;
     }
 
     public static CausalConsistency of(Causality level) {
-        return new CausalConsistency(level, Registers.ONE, Budget.DEFAULT);
+        return new CausalConsistency(level, RegisterAnalysis.ONE, Budget.DEFAULT);
     }
 
     /** Returns a checker for several registers, whose keys are found as given. */
     public CausalConsistency keyBy(KeyBy keyBy) {
-        return new CausalConsistency(level, new Registers(keyBy, registers.each()), budget);
+        return new CausalConsistency(level, new RegisterAnalysis(keyBy, registers.each()), budget);
     }
 
     /** Returns a checker for registers with the given initial state, as in {@link SessionGuarantees#beginningAs}. */
     public CausalConsistency beginningAs(Register each) {
-        return new CausalConsistency(level, new Registers(registers.keyBy(), each), budget);
+        return new CausalConsistency(level, new RegisterAnalysis(registers.keyBy(), each), budget);
     }
 
     /** Returns a checker with the given budget. Only its step limit applies. */
@@ -96,7 +96,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
                         .at(Isolation.STRONG_SESSION_SERIALIZABLE)
                         .check(history);
         boolean certain = whole instanceof Valid || (whole instanceof Invalid && converging && nilIsBeginning(history));
-        return certain ? whole : Registers.onlyBySteps(several);
+        return certain ? whole : RegisterAnalysis.onlyBySteps(several);
     }
 
     /** Whether every read of nil observed the initial value, as the transaction checkers assume. */
@@ -118,7 +118,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         return registers.vacuity(history);
     }
 
-    private Verdict decide(Accesses accesses) {
+    private Verdict decide(SessionAccesses accesses) {
         if (level == Causality.PRAM) {
             return bySession(accesses);
         }
@@ -126,10 +126,10 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         if (walked.tooWide()) {
             return Unknown.Kind.LIMIT.because(CausalPast.TOO_WIDE);
         }
-        Older constraints = walked.older();
+        WriteOrderConstraints constraints = walked.older();
         if (!walked.circle().isEmpty() || constraints.hasMiss()) {
             WriteOrder order = new WriteOrder(accesses, ALL, constraints);
-            Telling explainer = new Telling(accesses, name(), constraints, order, false);
+            ViolationExplainer explainer = new ViolationExplainer(accesses, name(), constraints, order, false);
             return Verdict.invalid(
                     walked.circle().isEmpty()
                             ? explainer.missed(constraints.missed(), constraints.misreading())
@@ -144,13 +144,13 @@ public final class CausalConsistency implements Checker, TellsVacuity {
                 : inOneOrder(accesses, constraints, EVERY_SESSION).orElse(Verdict.valid());
     }
 
-    private Verdict bySession(Accesses accesses) {
+    private Verdict bySession(SessionAccesses accesses) {
         for (int session = 0; level == Causality.PRAM && session < accesses.sessions(); session++) {
             IntArrayList ownFuture = ownFuture(accesses, session);
             if (!ownFuture.isEmpty()) {
-                Older none = new Older(accesses);
+                WriteOrderConstraints none = new WriteOrderConstraints(accesses);
                 WriteOrder order = new WriteOrder(accesses, ALL, none);
-                return Verdict.invalid(new Telling(accesses, name(), none, order, false).causes(ownFuture));
+                return Verdict.invalid(new ViolationExplainer(accesses, name(), none, order, false).causes(ownFuture));
             }
         }
         SessionView view = new SessionView(accesses, level == Causality.CAUSAL, budget.steps());
@@ -162,12 +162,12 @@ public final class CausalConsistency implements Checker, TellsVacuity {
      * constraints on the write order in batches, because an order that satisfies a batch satisfies each session in it.
      * Only a batch without such an order is bisected, down to single sessions.
      */
-    private Optional<Verdict> between(int first, int end, Accesses accesses, SessionView view) {
-        Older together = new Older(accesses);
+    private Optional<Verdict> between(int first, int end, SessionAccesses accesses, SessionView view) {
+        WriteOrderConstraints together = new WriteOrderConstraints(accesses);
         int many = accesses.size() / 4;
         int begun = first;
         for (int session = first; session < end; session++) {
-            Older constraints = view.of(session);
+            WriteOrderConstraints constraints = view.of(session);
             if (view.isOverBudget()) {
                 return Optional.of(
                         Unknown.Kind.LIMIT.because("the search reached its limit of " + budget.steps() + " steps"));
@@ -201,7 +201,8 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         return Optional.empty();
     }
 
-    private Optional<Verdict> alone(int session, Older constraints, Accesses accesses, SessionView view) {
+    private Optional<Verdict> alone(
+            int session, WriteOrderConstraints constraints, SessionAccesses accesses, SessionView view) {
         int reader = level == Causality.CAUSAL ? EVERY_SESSION : session;
         Optional<Verdict> broken = inOneOrder(accesses, constraints, reader);
         return broken.isPresent()
@@ -210,7 +211,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
     }
 
     /** Returns a write and an earlier read of its value in the same session, or an empty list. */
-    private static IntArrayList ownFuture(Accesses accesses, int session) {
+    private static IntArrayList ownFuture(SessionAccesses accesses, int session) {
         for (int access = accesses.first[session]; access < accesses.first[session + 1]; access++) {
             int found = accesses.writer[access];
             if (found > access && accesses.session[found] == session) {
@@ -221,12 +222,13 @@ public final class CausalConsistency implements Checker, TellsVacuity {
     }
 
     /** Returns a violation if no order of the writes satisfies these pairs. */
-    private Optional<Verdict> inOneOrder(Accesses accesses, Older constraints, int reader) {
+    private Optional<Verdict> inOneOrder(SessionAccesses accesses, WriteOrderConstraints constraints, int reader) {
         if (constraints.size() == 0 && !constraints.hasMiss()) {
             return Optional.empty();
         }
         WriteOrder order = new WriteOrder(accesses, ALL, constraints, reader);
-        Telling explainer = new Telling(accesses, name(), constraints, order, level != Causality.CAUSAL_CONVERGENCE);
+        ViolationExplainer explainer =
+                new ViolationExplainer(accesses, name(), constraints, order, level != Causality.CAUSAL_CONVERGENCE);
         if (constraints.hasMiss()) {
             return Optional.of(Verdict.invalid(explainer.missed(constraints.missed(), constraints.misreading())));
         }

@@ -1,7 +1,7 @@
 package dev.faultline.checkers.session;
 
-import static dev.faultline.checkers.session.Accesses.BEGINNING;
-import static dev.faultline.checkers.session.Accesses.NONE;
+import static dev.faultline.checkers.session.SessionAccesses.BEGINNING;
+import static dev.faultline.checkers.session.SessionAccesses.NONE;
 
 import dev.faultline.checkers.internal.FilledArrays;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
@@ -36,9 +36,9 @@ final class CausalPast {
     /** How many released chains are tried for reuse. The most recent ones are the likeliest to be visible. */
     private static final int FREE_TRIED = 256;
 
-    private final Accesses accesses;
+    private final SessionAccesses accesses;
     private final boolean ofReads;
-    private final Older constraints;
+    private final WriteOrderConstraints constraints;
 
     /** By link: its chain and position. In chains of reads, a write has those of its session's next link. */
     private final int[] chain;
@@ -52,7 +52,7 @@ final class CausalPast {
     private final int[] depth;
 
     /** By write: the clock of what was visible to it, or null until the traversal reaches it. */
-    private final @Nullable Clock[] visible;
+    private final @Nullable VectorClock[] visible;
 
     /** By register and clock block: each chain's last link on that register. */
     private final int[] @Nullable [][] latest;
@@ -63,7 +63,7 @@ final class CausalPast {
     private final IntArrayList free = new IntArrayList();
 
     /** By session: its clock and its own chain. The own chain is fully visible, whatever the clock says. */
-    private final Clock[] now;
+    private final VectorClock[] now;
 
     private final int[] own;
     private final int[] next;
@@ -80,27 +80,27 @@ final class CausalPast {
 
     private long cells;
 
-    private CausalPast(Accesses accesses, boolean ofReads) {
+    private CausalPast(SessionAccesses accesses, boolean ofReads) {
         int size = accesses.size();
         int sessions = accesses.sessions();
         this.accesses = accesses;
         this.ofReads = ofReads;
-        this.constraints = new Older(accesses);
+        this.constraints = new WriteOrderConstraints(accesses);
         this.chain = new int[size];
         this.place = new int[size];
         this.previous = new int[size];
         this.jump = new int[size];
         this.depth = new int[size];
-        this.visible = new Clock[size];
+        this.visible = new VectorClock[size];
         this.latest = new int[accesses.keys][][];
-        this.now = new Clock[sessions];
+        this.now = new VectorClock[sessions];
         this.own = FilledArrays.ints(sessions, NONE);
         this.next = Arrays.copyOf(accesses.first, sessions);
         this.lastLink = FilledArrays.ints(sessions, NONE);
         this.waiting = FilledArrays.ints(size, NONE);
         this.waitingToo = FilledArrays.ints(sessions, NONE);
         this.matters = new boolean[size];
-        Arrays.fill(now, Clock.ZERO);
+        Arrays.fill(now, VectorClock.ZERO);
         Arrays.fill(latest, NO_BLOCKS);
     }
 
@@ -111,15 +111,15 @@ final class CausalPast {
      * @param circle a cycle in the causal order, which blocked the traversal; empty if there is none
      * @param tooWide whether the traversal was abandoned because the clocks exceeded the memory limit
      */
-    record Walked(Older older, IntArrayList circle, boolean tooWide) {}
+    record Walked(WriteOrderConstraints older, IntArrayList circle, boolean tooWide) {}
 
     /** Traverses with all four guarantees: visibility is the transitive closure of session order and reads-from. */
-    static Walked of(Accesses accesses) {
+    static Walked of(SessionAccesses accesses) {
         return new CausalPast(accesses, false).walk();
     }
 
     /** Traverses with only monotonic reads and writes-follow-reads. */
-    static Walked ofReads(Accesses accesses) {
+    static Walked ofReads(SessionAccesses accesses) {
         return new CausalPast(accesses, true).walk();
     }
 
@@ -183,7 +183,7 @@ final class CausalPast {
             chain[write] = NONE;
             visible[write] = withOwn(session);
         } else if (accesses.excluded[write]) {
-            Clock all = withOwn(session);
+            VectorClock all = withOwn(session);
             int ownChain = chainFor(all);
             append(ownChain, write);
             free.add(ownChain);
@@ -212,15 +212,15 @@ final class CausalPast {
         int of = chain[write];
         int upTo = place[write] + (ofReads ? 0 : 1);
         if (ofReads || seen(session, of) < upTo) {
-            Clock all = now[session].join(clockOf(write), of, upTo);
+            VectorClock all = now[session].join(clockOf(write), of, upTo);
             cells += all.size();
             now[session] = all;
         }
     }
 
-    private Clock clockOf(int write) {
-        Clock clock = write == BEGINNING ? Clock.ZERO : visible[write];
-        return clock == null ? Clock.ZERO : clock;
+    private VectorClock clockOf(int write) {
+        VectorClock clock = write == BEGINNING ? VectorClock.ZERO : visible[write];
+        return clock == null ? VectorClock.ZERO : clock;
     }
 
     private int seen(int session, int of) {
@@ -233,17 +233,17 @@ final class CausalPast {
      */
     private void compare(int session, int read) {
         int found = accesses.writer[read];
-        Clock before = clockOf(found);
-        Clock mine = now[session];
+        VectorClock before = clockOf(found);
+        VectorClock mine = now[session];
         int chainOfFound = found == BEGINNING ? NONE : chain[found];
-        int ownBlock = own[session] >> Clock.BITS;
+        int ownBlock = own[session] >> VectorClock.BITS;
         int[] @Nullable [] blocks = latest[accesses.key[read]];
         coverings = 0;
         for (int number = blocks.length - 1; number >= 0; number--) { // The newest chains have seen the most.
             int[] links = blocks[number];
             int[] seen = mine.block(number);
             int[] known = before.block(number);
-            boolean same = seen == known && number != chainOfFound >> Clock.BITS;
+            boolean same = seen == known && number != chainOfFound >> VectorClock.BITS;
             if (links == null || ((seen == null || same) && number != ownBlock)) {
                 continue;
             }
@@ -252,8 +252,8 @@ final class CausalPast {
                     break;
                 }
                 int of = chain[link];
-                int upTo = of == own[session] ? lengths.getInt(of) : Clock.count(seen, of);
-                int from = of == chainOfFound ? place[found] + (ofReads ? 0 : 1) : Clock.count(known, of);
+                int upTo = of == own[session] ? lengths.getInt(of) : VectorClock.count(seen, of);
+                int from = of == chainOfFound ? place[found] + (ofReads ? 0 : 1) : VectorClock.count(known, of);
                 if (upTo > from) {
                     compare(read, link, from, upTo);
                 }
@@ -305,7 +305,7 @@ final class CausalPast {
     }
 
     /** Returns a released chain whose end is visible to the clock, or a new chain. */
-    private int chainFor(Clock clock) {
+    private int chainFor(VectorClock clock) {
         int oldest = clock.isZero() ? free.size() : Math.max(0, free.size() - FREE_TRIED);
         for (int i = free.size() - 1; i >= oldest; i--) {
             int candidate = free.getInt(i);
@@ -331,7 +331,7 @@ final class CausalPast {
 
     /** Makes the link its chain's last one on that register, and returns the previous one. */
     private int replace(int register, int of, int link) {
-        int number = of >> Clock.BITS;
+        int number = of >> VectorClock.BITS;
         if (number >= latest[register].length) {
             latest[register] = Arrays.copyOf(latest[register], number + 1);
         }
@@ -366,9 +366,9 @@ final class CausalPast {
         own[session] = NONE;
     }
 
-    private Clock withOwn(int session) {
+    private VectorClock withOwn(int session) {
         int of = own[session];
-        return of == NONE ? now[session] : now[session].join(Clock.ZERO, of, lengths.getInt(of));
+        return of == NONE ? now[session] : now[session].join(VectorClock.ZERO, of, lengths.getInt(of));
     }
 
     /**

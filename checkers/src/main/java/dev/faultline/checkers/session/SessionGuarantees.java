@@ -51,16 +51,16 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
     private static final String ALL = "session-guarantees";
 
     private final Set<SessionGuarantee> required;
-    private final Registers registers;
+    private final RegisterAnalysis registers;
 
-    private SessionGuarantees(Set<SessionGuarantee> required, Registers registers) {
+    private SessionGuarantees(Set<SessionGuarantee> required, RegisterAnalysis registers) {
         this.required = required;
         this.registers = registers;
     }
 
     /** Creates a checker for one guarantee. */
     public static SessionGuarantees of(SessionGuarantee guarantee) {
-        return new SessionGuarantees(EnumSet.of(guarantee), Registers.ONE);
+        return new SessionGuarantees(EnumSet.of(guarantee), RegisterAnalysis.ONE);
     }
 
     /**
@@ -68,12 +68,12 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
      * all.
      */
     public static SessionGuarantees all() {
-        return new SessionGuarantees(EnumSet.allOf(SessionGuarantee.class), Registers.ONE);
+        return new SessionGuarantees(EnumSet.allOf(SessionGuarantee.class), RegisterAnalysis.ONE);
     }
 
     /** Returns a checker for several registers, whose keys are found as given. All registers are checked together. */
     public SessionGuarantees keyBy(KeyBy keyBy) {
-        return new SessionGuarantees(required, new Registers(keyBy, registers.each()));
+        return new SessionGuarantees(required, new RegisterAnalysis(keyBy, registers.each()));
     }
 
     /**
@@ -81,7 +81,7 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
      * {@link Register#ofNothing} a read of nil means that no value was stored. By default, reads of nil are ignored.
      */
     public SessionGuarantees beginningAs(Register each) {
-        return new SessionGuarantees(required, new Registers(registers.keyBy(), each));
+        return new SessionGuarantees(required, new RegisterAnalysis(registers.keyBy(), each));
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
         return registers.vacuity(history);
     }
 
-    private Verdict decide(Accesses accesses) {
+    private Verdict decide(SessionAccesses accesses) {
         if (required.size() > 1) {
             Verdict verdict = decide(accesses, required, name(), true);
             if (verdict instanceof Invalid) {
@@ -135,7 +135,7 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
         return alone(accesses, required.iterator().next());
     }
 
-    private static Verdict alone(Accesses accesses, SessionGuarantee guarantee) {
+    private static Verdict alone(SessionAccesses accesses, SessionGuarantee guarantee) {
         Set<SessionGuarantee> checked = EnumSet.of(guarantee);
         boolean ofWrites =
                 guarantee == SessionGuarantee.MONOTONIC_WRITES || guarantee == SessionGuarantee.WRITES_FOLLOW_READS;
@@ -162,8 +162,9 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
      *
      * @param ordered whether registers apply each session's writes in order, even if the guarantees do not require it
      */
-    private static Verdict decide(Accesses accesses, Set<SessionGuarantee> guarantees, String name, boolean ordered) {
-        Older constraints;
+    private static Verdict decide(
+            SessionAccesses accesses, Set<SessionGuarantee> guarantees, String name, boolean ordered) {
+        WriteOrderConstraints constraints;
         IntArrayList causes = new IntArrayList();
         if (guarantees.contains(SessionGuarantee.WRITES_FOLLOW_READS)) {
             boolean all = guarantees.contains(SessionGuarantee.MONOTONIC_WRITES);
@@ -174,13 +175,13 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
             constraints = walked.older();
             causes = walked.circle();
             if (!all) {
-                OwnSight.addOwnOrder(accesses, constraints);
+                SessionConstraints.addOwnOrder(accesses, constraints);
             }
         } else {
-            constraints = OwnSight.of(accesses, guarantees, ordered);
+            constraints = SessionConstraints.of(accesses, guarantees, ordered);
         }
         WriteOrder order = new WriteOrder(accesses, guarantees, constraints);
-        Telling explainer = new Telling(accesses, name, constraints, order, false);
+        ViolationExplainer explainer = new ViolationExplainer(accesses, name, constraints, order, false);
         if (!causes.isEmpty()) {
             return Verdict.invalid(explainer.causes(causes));
         }

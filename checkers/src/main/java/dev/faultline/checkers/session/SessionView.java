@@ -1,7 +1,7 @@
 package dev.faultline.checkers.session;
 
-import static dev.faultline.checkers.session.Accesses.BEGINNING;
-import static dev.faultline.checkers.session.Accesses.NONE;
+import static dev.faultline.checkers.session.SessionAccesses.BEGINNING;
+import static dev.faultline.checkers.session.SessionAccesses.NONE;
 
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
@@ -25,7 +25,7 @@ final class SessionView {
      */
     private static final int TAKEN_IN_A_STEP = 8;
 
-    private final Accesses accesses;
+    private final SessionAccesses accesses;
     private final boolean causal;
     private final long stepsMax;
 
@@ -34,7 +34,7 @@ final class SessionView {
 
     private final int[] deadline;
 
-    /** By write: the session's first read of its register at or after its deadline, or {@link Accesses#NONE}. */
+    /** By write: the session's first read of its register at or after its deadline, or {@link SessionAccesses#NONE}. */
     private final int[] firstRead;
 
     /** By read: the previous read of the same register in its session. */
@@ -52,7 +52,7 @@ final class SessionView {
 
     private final IntArrayList taken = new IntArrayList();
     private final IntArrayList changed = new IntArrayList();
-    private final Older constraints;
+    private final WriteOrderConstraints constraints;
     private int session;
     private int visit;
     private int plain;
@@ -63,7 +63,7 @@ final class SessionView {
      *
      * @param causal whether a write depends on its session's earlier reads, as well as on its earlier writes
      */
-    SessionView(Accesses accesses, boolean causal, long stepsMax) {
+    SessionView(SessionAccesses accesses, boolean causal, long stepsMax) {
         int size = accesses.size();
         this.accesses = accesses;
         this.causal = causal;
@@ -75,7 +75,7 @@ final class SessionView {
         this.lastPair = new int[size];
         this.nextRead = new int[accesses.keys];
         this.lastRead = new int[accesses.keys];
-        this.constraints = new Older(accesses);
+        this.constraints = new WriteOrderConstraints(accesses);
         Arrays.fill(stamp, NONE);
         Arrays.fill(nextRead, NONE);
         Arrays.fill(lastRead, NONE);
@@ -95,7 +95,7 @@ final class SessionView {
     }
 
     /** Returns the session's constraints on the order of writes. The next call overwrites the result. */
-    Older of(int newSession) {
+    WriteOrderConstraints of(int newSession) {
         forgetReads();
         session = newSession;
         visit++;
@@ -124,7 +124,7 @@ final class SessionView {
     }
 
     /** Whether a single order of all accesses satisfies these pairs, which may come from several sessions. */
-    boolean inOneOrder(Older pairs) {
+    boolean inOneOrder(WriteOrderConstraints pairs) {
         steps += accesses.size() / TAKEN_IN_A_STEP;
         return new WriteOrder(accesses, ALL, pairs).exists();
     }

@@ -1,6 +1,6 @@
 package dev.faultline.checkers.session;
 
-import static dev.faultline.checkers.session.Accesses.NONE;
+import static dev.faultline.checkers.session.SessionAccesses.NONE;
 
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the writes can be ordered so that each follows its dependencies and the writes that are
- * {@link Older}. It runs Kahn's topological sort (1962) backwards, in linear time, by repeatedly removing accesses
+ * {@linkplain WriteOrderConstraints older}. It runs Kahn's topological sort (1962) backwards, in linear time, by repeatedly removing accesses
  * without successors. Any access that remains leads to a cycle.
  */
 final class WriteOrder {
@@ -20,12 +20,12 @@ final class WriteOrder {
     /** The number of incoming edges of an access apart from pairs: two for session order, and one for reads-from. */
     private static final int SESSION_AND_READ = 3;
 
-    private final Accesses accesses;
+    private final SessionAccesses accesses;
     private final boolean readsAfterWrites;
     private final boolean readsAfterReads;
     private final boolean writesAfterWrites;
     private final boolean writesAfterReads;
-    private final Older constraints;
+    private final WriteOrderConstraints constraints;
     private final int reader;
 
     /** The pairs, grouped by their newer write, and the offset of each write's group. */
@@ -38,7 +38,7 @@ final class WriteOrder {
 
     private long steps;
 
-    WriteOrder(Accesses accesses, Set<SessionGuarantee> guarantees, Older constraints) {
+    WriteOrder(SessionAccesses accesses, Set<SessionGuarantee> guarantees, WriteOrderConstraints constraints) {
         this(accesses, guarantees, constraints, EVERY);
     }
 
@@ -47,7 +47,8 @@ final class WriteOrder {
      *
      * @param reader the only session whose reads count, or -1 for all
      */
-    WriteOrder(Accesses accesses, Set<SessionGuarantee> guarantees, Older constraints, int reader) {
+    WriteOrder(
+            SessionAccesses accesses, Set<SessionGuarantee> guarantees, WriteOrderConstraints constraints, int reader) {
         this.accesses = accesses;
         this.reader = reader;
         this.readsAfterWrites = guarantees.contains(SessionGuarantee.READ_YOUR_WRITES);
@@ -233,7 +234,7 @@ final class WriteOrder {
     /**
      * A path in the dependency graph.
      *
-     * @param pairs for each edge, its pair, or {@link Accesses#NONE} for session order and reads-from
+     * @param pairs for each edge, its pair, or {@link SessionAccesses#NONE} for session order and reads-from
      */
     record Path(IntArrayList accesses, IntArrayList pairs) {}
 

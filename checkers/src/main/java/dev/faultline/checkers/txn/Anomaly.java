@@ -2,7 +2,7 @@ package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Transactions;
-import dev.faultline.checkers.internal.Callers;
+import dev.faultline.checkers.internal.CallerNames;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -22,7 +22,8 @@ record Anomaly(String name, int size, Supplier<Counterexample> counterexample) {
             String text = sentence.get();
             List<Operation> operations =
                     Arrays.stream(involved).mapToObj(transactions::operation).toList();
-            return new Counterexample(new Shape("", text), List.of(text), operations, List.of(), 0, List.of());
+            return new Counterexample(
+                    new CycleDescription("", text), List.of(text), operations, List.of(), 0, List.of());
         });
     }
 
@@ -31,6 +32,6 @@ record Anomaly(String name, int size, Supplier<Counterexample> counterexample) {
     }
 
     static String who(Operation operation) {
-        return Callers.who(operation);
+        return CallerNames.who(operation);
     }
 }

@@ -203,7 +203,7 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
                     Unknown.Kind.NOTHING_TESTED.because("no read was answered"),
                     details(List.of(), 0, transfers));
         }
-        Books invariants = invariants(answered.get(0));
+        BankInvariants invariants = invariants(answered.get(0));
         List<BankRead> reads =
                 answered.stream().map(read -> BankRead.of(read, invariants)).toList();
         List<BankRead> wrong = reads.stream().filter(BankRead::isWrong).toList();
@@ -255,12 +255,12 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
                 : verdict(reads, wrong, transfers);
     }
 
-    private Books invariants(Operation first) {
+    private BankInvariants invariants(Operation first) {
         if (accounts > 0) {
-            return Books.numbered(accounts, balance, overdrafts);
+            return BankInvariants.numbered(accounts, balance, overdrafts);
         }
         Map<@Nullable Object, Long> balances = BankRead.balances(first);
-        return new Books(balances.keySet(), total == null ? BankRead.sum(balances) : total, false, overdrafts);
+        return new BankInvariants(balances.keySet(), total == null ? BankRead.sum(balances) : total, false, overdrafts);
     }
 
     private static Map<String, Object> details(List<BankRead> reads, int wrong, List<Transfer> transfers) {

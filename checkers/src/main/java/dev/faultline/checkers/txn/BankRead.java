@@ -36,7 +36,7 @@ record BankRead(
     /** Any number with up to this many digits fits in a long. */
     private static final int DIGITS_MAX = 18;
 
-    static BankRead of(Operation operation, Books invariants) {
+    static BankRead of(Operation operation, BankInvariants invariants) {
         Map<@Nullable Object, Long> balances = balances(operation);
         if (invariants.known() && !balances.keySet().stream().allMatch(Long.class::isInstance)) {
             throw malformed(operation);

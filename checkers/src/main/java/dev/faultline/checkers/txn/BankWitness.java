@@ -1,6 +1,6 @@
 package dev.faultline.checkers.txn;
 
-import static dev.faultline.checkers.internal.Callers.who;
+import static dev.faultline.checkers.internal.CallerNames.who;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Moment;

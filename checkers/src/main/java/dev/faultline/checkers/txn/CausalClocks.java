@@ -13,7 +13,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A nearly linear over-approximation of {@link CausalPast}. It also assumes that each client observes its own earlier
+ * A nearly linear over-approximation of {@link CausalVisibilityOrder}. It also assumes that each client observes its own earlier
  * transactions, which few stores violate. A causal past is then a vector clock. Among a client's writes to a register,
  * only the last one in that past can add an edge, and only if it is not already known to precede the write that was
  * read (Moldrup and Pavlogiannis 2025, AWDIT). If the resulting graph is acyclic, causal visibility holds. Otherwise,
@@ -32,7 +32,7 @@ final class CausalClocks {
     private static final int PLACE = 3;
     private static final int GAP = 4;
 
-    private final Registers registers;
+    private final RegisterReadsFrom registers;
     private final Transactions transactions;
 
     /** For each transaction: its client, its sequence number within that client, and its predecessor. */
@@ -63,7 +63,7 @@ final class CausalClocks {
      */
     private int[] gaps = {};
 
-    private CausalClocks(Registers registers) {
+    private CausalClocks(RegisterReadsFrom registers) {
         this.registers = registers;
         this.transactions = registers.transactions;
         this.clients = new int[transactions.size()];
@@ -78,7 +78,7 @@ final class CausalClocks {
      *
      * @param cellsMax the maximum total size of the vector clocks
      */
-    static @Nullable DependencyGraph of(Registers registers, long cellsMax) {
+    static @Nullable DependencyGraph of(RegisterReadsFrom registers, long cellsMax) {
         CausalClocks causes = new CausalClocks(registers);
         causes.findClients();
         if ((long) causes.clientCount * registers.transactions.size() > cellsMax) {
@@ -136,11 +136,11 @@ final class CausalClocks {
         DependencyGraph graph = new DependencyGraph(transactions.size());
         for (int transaction = 0; transaction < transactions.size(); transaction++) {
             if (registers.happened(transaction) && before[transaction] != NONE) {
-                graph.add(before[transaction], transaction, PROCESS, Dependencies.NONE);
+                graph.add(before[transaction], transaction, PROCESS, ListDependencies.NONE);
             }
             for (int read = registers.firstReads[transaction]; read < registers.firstReads[transaction + 1]; read++) {
                 int writer = registers.writers[registers.reads[read]];
-                if (writer != Registers.NONE) {
+                if (writer != RegisterReadsFrom.NONE) {
                     graph.add(writer, transaction, WR, registers.readSteps[read]);
                 }
             }

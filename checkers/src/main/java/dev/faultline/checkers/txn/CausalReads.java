@@ -24,12 +24,12 @@ final class CausalReads {
      * @param level a level with {@link Isolation.Rule#CAUSAL}; with sessions, a transaction must also observe the
      *     earlier transactions of its process
      */
-    static List<Anomaly> of(ListOrders lists, Isolation level) {
+    static List<Anomaly> of(ListVersionOrders lists, Isolation level) {
         Transactions transactions = lists.transactions;
         int size = transactions.size();
         DependencyGraph graph = new DependencyGraph(2 * size);
         for (int transaction = 0; transaction < size; transaction++) {
-            graph.add(transaction, size + transaction, ON, Dependencies.NONE);
+            graph.add(transaction, size + transaction, ON, ListDependencies.NONE);
         }
         int[] appends = new int[transactions.keys()];
         for (int key = 0; key < appends.length; key++) {
@@ -39,11 +39,11 @@ final class CausalReads {
             for (int i = 0; i < length + unread.length; i++) {
                 int node = graph.node();
                 int writer = i < length ? lists.writer(key, i) : unread[i - length];
-                if (writer != ListOrders.NO_STEP) {
-                    graph.add(node, size + writer, ON, Dependencies.NONE);
+                if (writer != ListVersionOrders.NO_STEP) {
+                    graph.add(node, size + writer, ON, ListDependencies.NONE);
                 }
                 if (i > 0) {
-                    graph.add(node - 1, node, ON, Dependencies.NONE);
+                    graph.add(node - 1, node, ON, ListDependencies.NONE);
                 }
             }
         }
@@ -53,7 +53,7 @@ final class CausalReads {
             }
             int key = transactions.key(step);
             int source = lists.source(step, lists.foreign(step));
-            if (source != ListOrders.NO_STEP) {
+            if (source != ListVersionOrders.NO_STEP) {
                 graph.add(size + source, lists.owner(step), WR, step);
             }
             int next = lists.size(step);
@@ -61,12 +61,13 @@ final class CausalReads {
                 graph.add(lists.owner(step), appends[key] + next, RW, step);
             }
         }
-        new Precedence(graph, transactions, lists::happened, node -> node, node -> size + node).add(level.order.kind);
-        int[] cycle = Closing.cycle(graph.freeze(), RW, WR | ON | level.order.kind);
+        new PrecedenceEdges(graph, transactions, lists::happened, node -> node, node -> size + node)
+                .add(level.order.kind);
+        int[] cycle = SingleEdgeCycleSearch.cycle(graph.freeze(), RW, WR | ON | level.order.kind);
         if (cycle.length == 0) {
             return List.of();
         }
-        return List.of(new Telling(transactions, level, new ListReasons(lists))
+        return List.of(new AnomalyExplainer(transactions, level, new ListEdgeExplainer(lists))
                 .cycle(graph, cycle, node -> node < 2 * size ? node % size : -1));
     }
 }

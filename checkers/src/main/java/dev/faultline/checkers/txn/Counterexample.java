@@ -16,7 +16,7 @@ import java.util.List;
  * @param edges the first edges, with the steps that cause them
  */
 record Counterexample(
-        Shape shape,
+        CycleDescription shape,
         List<String> sentences,
         List<Operation> operations,
         List<Arrow> arrows,
@@ -31,7 +31,7 @@ record Counterexample(
 
     /** The anomaly's name, followed by its common name if that differs: {@code G2-item (write skew)}. */
     String fullName(String name) {
-        String other = shape.name().isEmpty() ? Shape.nameOf(name) : shape.name();
+        String other = shape.name().isEmpty() ? CycleDescription.nameOf(name) : shape.name();
         return other.isEmpty() || other.replace(' ', '-').equals(name) ? name : name + " (" + other + ")";
     }
 }

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Decides for each kind of cycle whether a graph contains it. Unlike {@link Cycles}, which searches for simple cycles
+ * Decides for each kind of cycle whether a graph contains it. Unlike {@link ForbiddenCycleSearch}, which searches for simple cycles
  * within a budget, it accepts any closed walk. Strongly connected components then give the answer in linear time,
- * except for G-single, which needs {@link Closing}.
+ * except for G-single, which needs {@link SingleEdgeCycleSearch}.
  */
 final class CycleKinds {
     private CycleKinds() {}
@@ -23,7 +23,7 @@ final class CycleKinds {
     static Map<String, Object> of(DependencyGraph graph, Isolation.Order order) {
         String suffix = order == Isolation.Order.NONE ? "" : "-" + order.name().toLowerCase(Locale.ROOT);
         int dependencies = WW | WR | ON | order.kind;
-        boolean nonadjacent = isOnWalk(Layers.of(graph, dependencies | RW, dependencies), RW, -1);
+        boolean nonadjacent = isOnWalk(LayeredCycleSearch.of(graph, dependencies | RW, dependencies), RW, -1);
         Map<String, Object> kinds = new LinkedHashMap<>();
         kinds.put("G0" + suffix, isOnWalk(graph, WW, ON | order.kind));
         kinds.put("G1c" + suffix, isOnWalk(graph, WR, dependencies));
@@ -56,7 +56,7 @@ final class CycleKinds {
             condensed.add(node[graph.from(edge)], node[graph.to(edge)], graph.kind(edge), edge);
         }
         try {
-            return new Closing(condensed.freeze(), RW, dependencies).find() >= 0;
+            return new SingleEdgeCycleSearch(condensed.freeze(), RW, dependencies).find() >= 0;
         } catch (Undecided e) {
             return "unknown";
         }

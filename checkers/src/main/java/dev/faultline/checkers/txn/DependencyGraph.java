@@ -10,7 +10,7 @@ import java.util.function.IntUnaryOperator;
  * not transactions, represent many-to-many dependencies with a linear number of edges. Strongly connected components
  * come from Tarjan's algorithm, with an explicit stack, because a component can be as large as the history.
  */
-final class DependencyGraph implements Edges {
+final class DependencyGraph implements GraphBuilder {
     /** A write-write dependency: the target wrote a later version than the source. */
     static final int WW = 1;
     /** A write-read dependency: the target read what the source wrote. */

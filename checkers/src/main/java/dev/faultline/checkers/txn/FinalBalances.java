@@ -3,7 +3,7 @@ package dev.faultline.checkers.txn;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.Callers;
+import dev.faultline.checkers.internal.CallerNames;
 import dev.faultline.checkers.txn.internal.TransferSubsets;
 import dev.faultline.checkers.txn.internal.TransferSubsets.Fit;
 import dev.faultline.checkers.txn.internal.TransferSubsets.Move;
@@ -231,7 +231,7 @@ final class FinalBalances {
 
         Witness witness() {
             List<String> lines = new ArrayList<>();
-            lines.add(Callers.who(read) + " read " + Edn.print(read.result()) + " after the last transfer");
+            lines.add(CallerNames.who(read) + " read " + Edn.print(read.result()) + " after the last transfer");
             List<Integer> off = IntStream.range(0, accounts)
                     .filter(account -> differences.get(account) != 0)
                     .boxed()

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class IsolationFinding {
     private final Isolation level;
-    private final Levels levels;
+    private final LevelDecider levels;
 
     /** The names of all anomalies of single reads, whether or not the level forbids them. */
     private final Set<String> seen = new HashSet<>();
@@ -31,7 +31,7 @@ final class IsolationFinding {
     private @Nullable Anomaly loss;
 
     /** Starts with the anomalies of single reads, and keeps those that the level forbids. */
-    IsolationFinding(Isolation level, List<Anomaly> ofReads, Levels levels) {
+    IsolationFinding(Isolation level, List<Anomaly> ofReads, LevelDecider levels) {
         this.level = level;
         this.levels = levels;
         for (Anomaly anomaly : ofReads) {
@@ -43,7 +43,7 @@ final class IsolationFinding {
     }
 
     /** Puts lost appends in the headline if the level forbids stale reads, and otherwise in a remark. */
-    void addLostAppends(ListOrders lists) {
+    void addLostAppends(ListVersionOrders lists) {
         LostAppends lost = LostAppends.of(lists);
         if (lost.count() > 0 && level.implies(Isolation.STRONG_SNAPSHOT_ISOLATION)) {
             headline = lost.headline();

@@ -32,10 +32,10 @@ public final class ListAppendChecker extends IsolationChecker {
 
     @Override
     Finding analyze(History history) {
-        ListOrders lists = new ListOrders(Transactions.of(history));
-        SerialRun run = new SerialRun(lists);
+        ListVersionOrders lists = new ListVersionOrders(Transactions.of(history));
+        SerialFastPath run = new SerialFastPath(lists);
         IsolationFinding finding =
-                new IsolationFinding(level(), ReadAnomalies.of(lists, run), new ListLevels(lists, run));
+                new IsolationFinding(level(), ReadAnomalies.of(lists, run), new ListLevelDecider(lists, run));
         if (!run.isWhole(Order.REALTIME)) {
             finding.addLostAppends(lists);
         }

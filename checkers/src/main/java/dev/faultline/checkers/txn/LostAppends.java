@@ -6,7 +6,7 @@ import static dev.faultline.checkers.txn.DependencyGraph.RW;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.Transactions;
 import dev.faultline.checkers.internal.FilledArrays;
-import dev.faultline.checkers.txn.Telling.Edge;
+import dev.faultline.checkers.txn.AnomalyExplainer.Edge;
 import java.util.BitSet;
 import java.util.List;
 
@@ -17,14 +17,14 @@ import java.util.List;
  *
  * @param count the number of lost appends
  * @param unchecked the number of other missing appends, which were acknowledged after all reads had begun
- * @param append the first lost append; {@link ListOrders#NO_STEP} if there is none
+ * @param append the first lost append; {@link ListVersionOrders#NO_STEP} if there is none
  * @param read the last read of its list
  */
 record LostAppends(int count, int unchecked, int append, int read) {
 
-    static LostAppends of(ListOrders lists) {
+    static LostAppends of(ListVersionOrders lists) {
         Transactions transactions = lists.transactions;
-        int[] lastReads = FilledArrays.ints(transactions.keys(), ListOrders.NO_STEP);
+        int[] lastReads = FilledArrays.ints(transactions.keys(), ListVersionOrders.NO_STEP);
         // The last reads observe a prefix of each key's longest read, plus the appends in divergent reads.
         int[] shown = new int[transactions.keys()];
         BitSet alsoShown = new BitSet();
@@ -35,12 +35,12 @@ record LostAppends(int count, int unchecked, int append, int read) {
         }
         int count = 0;
         int unchecked = 0;
-        int first = ListOrders.NO_STEP;
+        int first = ListVersionOrders.NO_STEP;
         for (int step = 0; step < transactions.steps(); step++) {
             int key = transactions.key(step);
             if (transactions.kind(step) == Transactions.APPEND
                     && lists.place(step) >= shown[key]
-                    && lastReads[key] != ListOrders.NO_STEP
+                    && lastReads[key] != ListVersionOrders.NO_STEP
                     && transactions.outcome(lists.owner(step)) == Outcome.OK
                     && !alsoShown.get(step)) {
                 if (transactions.precedes(lists.owner(step), lists.owner(lastReads[key]), false)) {
@@ -53,7 +53,7 @@ record LostAppends(int count, int unchecked, int append, int read) {
         return new LostAppends(count, unchecked, first, count == 0 ? first : lastReads[transactions.key(first)]);
     }
 
-    private static void note(ListOrders lists, int read, int[] lastReads, int[] shown, BitSet alsoShown) {
+    private static void note(ListVersionOrders lists, int read, int[] lastReads, int[] shown, BitSet alsoShown) {
         int key = lists.transactions.key(read);
         lastReads[key] = Math.max(lastReads[key], read);
         boolean diverges = lists.diverges(read);
@@ -64,19 +64,19 @@ record LostAppends(int count, int unchecked, int append, int read) {
         shown[key] = diverges ? shown[key] : lists.size(read);
         for (int i = 0; diverges && i < lists.size(read); i++) {
             int append = lists.appenderAt(read, i);
-            if (append != ListOrders.NO_STEP) {
+            if (append != ListVersionOrders.NO_STEP) {
                 alsoShown.set(append);
             }
         }
     }
 
     /** The first loss as a cycle of two transactions. */
-    Anomaly cycle(ListOrders lists, Isolation level) {
+    Anomaly cycle(ListVersionOrders lists, Isolation level) {
         int reader = lists.owner(read);
         int writer = lists.owner(append);
-        return new Telling(lists.transactions, level, new ListReasons(lists))
+        return new AnomalyExplainer(lists.transactions, level, new ListEdgeExplainer(lists))
                 .cycle(List.of(
-                        new Edge(reader, writer, RW, read), new Edge(writer, reader, REALTIME, Dependencies.NONE)));
+                        new Edge(reader, writer, RW, read), new Edge(writer, reader, REALTIME, ListDependencies.NONE)));
     }
 
     /** Describes the loss for a level that forbids stale reads. */
@@ -90,7 +90,7 @@ record LostAppends(int count, int unchecked, int append, int read) {
     }
 
     /** Describes the loss for a level that allows stale reads. */
-    String remark(ListOrders lists, Isolation level) {
+    String remark(ListVersionOrders lists, Isolation level) {
         Transactions transactions = lists.transactions;
         return subject() + (count == 1 ? " is" : " are") + " missing from the last reads ("
                 + (count == 1 ? "" : "first ") + transactions.shown(transactions.thing(append)) + " in list "

@@ -11,24 +11,25 @@ import java.util.function.Supplier;
  * between. If two transactions read the same list and neither append was observed, one update was lost in either order.
  */
 final class LostUpdates {
-    private final ListOrders lists;
+    private final ListVersionOrders lists;
     private final Transactions transactions;
     private final List<Anomaly> found = new ArrayList<>();
 
     /** For each key, the first transaction that read its longest version and then made an unobserved append. */
     private final int[] claims;
 
-    private LostUpdates(ListOrders lists) {
+    private LostUpdates(ListVersionOrders lists) {
         this.lists = lists;
         this.transactions = lists.transactions;
-        this.claims = FilledArrays.ints(transactions.keys(), ListOrders.NO_STEP);
+        this.claims = FilledArrays.ints(transactions.keys(), ListVersionOrders.NO_STEP);
     }
 
-    static List<Anomaly> of(ListOrders lists) {
+    static List<Anomaly> of(ListVersionOrders lists) {
         LostUpdates updates = new LostUpdates(lists);
         for (int step = 0; step < lists.transactions.steps(); step++) {
-            int append = lists.transactions.kind(step) == Transactions.READ ? lists.update(step) : ListOrders.NO_STEP;
-            if (append != ListOrders.NO_STEP && !lists.diverges(step) && !lists.diverges(append)) {
+            int append =
+                    lists.transactions.kind(step) == Transactions.READ ? lists.update(step) : ListVersionOrders.NO_STEP;
+            if (append != ListVersionOrders.NO_STEP && !lists.diverges(step) && !lists.diverges(append)) {
                 updates.update(step, append);
             }
         }
@@ -49,7 +50,7 @@ final class LostUpdates {
                         () -> "appended " + transactions.shown(transactions.thing(append)) + " after an element that "
                                 + who(next) + " had appended in between");
             }
-        } else if (claims[key] == ListOrders.NO_STEP) {
+        } else if (claims[key] == ListVersionOrders.NO_STEP) {
             claims[key] = writer;
         } else if (claims[key] != writer) {
             int other = claims[key];

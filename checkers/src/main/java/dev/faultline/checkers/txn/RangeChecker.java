@@ -26,7 +26,7 @@ public final class RangeChecker extends IsolationChecker {
      */
     public RangeChecker(Isolation level) {
         super("ranges", level);
-        if (!RangeLevels.decides(level)) {
+        if (!RangeLevelDecider.decides(level)) {
             throw new IllegalArgumentException("consistency: range queries cannot be checked for " + level.word() + " ("
                     + String.join(", ", levels()) + ")");
         }
@@ -35,7 +35,7 @@ public final class RangeChecker extends IsolationChecker {
     /** The names of the levels that can be checked. */
     public static List<String> levels() {
         return Arrays.stream(Isolation.values())
-                .filter(RangeLevels::decides)
+                .filter(RangeLevelDecider::decides)
                 .map(Isolation::word)
                 .toList();
     }
@@ -44,7 +44,8 @@ public final class RangeChecker extends IsolationChecker {
     Finding analyze(History history) {
         RangeSteps steps = new RangeSteps(history);
         RangeDependencies dependencies = new RangeDependencies(steps);
-        Finding found = new IsolationFinding(level(), dependencies.anomalies(), new RangeLevels(steps, dependencies))
+        Finding found = new IsolationFinding(
+                        level(), dependencies.anomalies(), new RangeLevelDecider(steps, dependencies))
                 .find(name(), dependencies.queries());
         return found.verdict().equals(Verdict.valid()) && !dependencies.anyMatch()
                 ? new Finding(

@@ -1,8 +1,8 @@
 package dev.faultline.checkers.txn;
 
-import static dev.faultline.checkers.txn.Dependencies.NONE;
 import static dev.faultline.checkers.txn.DependencyGraph.RW;
 import static dev.faultline.checkers.txn.DependencyGraph.WR;
+import static dev.faultline.checkers.txn.ListDependencies.NONE;
 
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Outcome;
@@ -181,7 +181,7 @@ final class RangeDependencies {
         for (int edge = 0; edge < edges.edges(); edge++) {
             graph.add(edges.from(edge), edges.to(edge), edges.kind(edge), NONE);
         }
-        new Precedence(graph, transactions, committed::get, node -> node, node -> node).addTransitive(order.kind);
+        new PrecedenceEdges(graph, transactions, committed::get, node -> node, node -> node).addTransitive(order.kind);
         return graph.freeze().core(-1);
     }
 

@@ -5,7 +5,7 @@ import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Transactions;
-import dev.faultline.checkers.internal.Parts;
+import dev.faultline.checkers.internal.OperationValueParser;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -55,7 +55,7 @@ final class RangeSteps {
             List<Long> keys = IntStream.range(0, rows.length / 2)
                     .mapToObj(row -> rows[2 * row])
                     .toList();
-            String found = keys.isEmpty() ? "no row" : "rows " + Parts.shown(keys);
+            String found = keys.isEmpty() ? "no row" : "rows " + OperationValueParser.shown(keys);
             return "queried " + predicate() + (answered ? " and found " + found : "");
         }
     }
@@ -66,7 +66,7 @@ final class RangeSteps {
             if (!List.of("txn", "read", "").contains(operation.function())) {
                 throw new MalformedOperation(operation + ": expected txn");
             }
-            Parts parts = new Parts(operation);
+            OperationValueParser parts = new OperationValueParser(operation);
             List<Step> parsed = new ArrayList<>();
             for (Object step : parts.collection(operation.value())) {
                 parsed.add(step(parts, parts.tuple(step, 3), parsed.size()));
@@ -75,7 +75,7 @@ final class RangeSteps {
         }
     }
 
-    private Step step(Parts parts, List<?> step, int position) {
+    private Step step(OperationValueParser parts, List<?> step, int position) {
         String name = step.get(0) instanceof Keyword keyword ? keyword.name() : String.valueOf(step.get(0));
         return switch (name) {
             case "insert" -> new Insert(steps.size(), position, parts.number(step.get(1)), parts.number(step.get(2)));
@@ -93,7 +93,7 @@ final class RangeSteps {
         };
     }
 
-    private static long[] rows(Parts parts, @Nullable Object result) {
+    private static long[] rows(OperationValueParser parts, @Nullable Object result) {
         Collection<?> rows = parts.collection(result);
         long[] flat = new long[2 * rows.size()];
         int size = 0;

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * observe its later ones. The elements of a well-formed list are validated once, however many reads return a prefix.
  */
 final class ReadAnomalies {
-    private final ListOrders lists;
+    private final ListVersionOrders lists;
     private final Transactions transactions;
     private final List<Anomaly> found = new ArrayList<>();
 
@@ -27,16 +27,16 @@ final class ReadAnomalies {
     /** For each step of the current transaction, the previous append to the same list. */
     private int[] earlier = new int[16];
 
-    private ReadAnomalies(ListOrders lists) {
+    private ReadAnomalies(ListVersionOrders lists) {
         this.lists = lists;
         this.transactions = lists.transactions;
         this.lastAppends = new int[transactions.keys()];
         this.lastReads = new int[transactions.keys()];
-        Arrays.fill(lastAppends, ListOrders.NO_STEP);
-        Arrays.fill(lastReads, ListOrders.NO_STEP);
+        Arrays.fill(lastAppends, ListVersionOrders.NO_STEP);
+        Arrays.fill(lastReads, ListVersionOrders.NO_STEP);
     }
 
-    static List<Anomaly> of(ListOrders lists, SerialRun run) {
+    static List<Anomaly> of(ListVersionOrders lists, SerialFastPath run) {
         if (run.isWhole(Order.NONE)) {
             return List.of();
         }
@@ -158,7 +158,7 @@ final class ReadAnomalies {
             int appender = lists.appender(key, element);
             if (!seen.add(element)) {
                 twice = twice || element("duplicate-elements", read, ", with %s twice", element);
-            } else if (appender == ListOrders.NO_STEP) {
+            } else if (appender == ListVersionOrders.NO_STEP) {
                 unwritten =
                         unwritten || element("thin-air", read, ", although no transaction ever appended %s", element);
             } else if (transactions.outcome(lists.owner(appender)) == Outcome.FAIL) {
@@ -181,11 +181,11 @@ final class ReadAnomalies {
             return;
         }
         int appender = lists.appenderAt(read, foreign - 1);
-        if (appender == ListOrders.NO_STEP || transactions.outcome(lists.owner(appender)) == Outcome.FAIL) {
+        if (appender == ListVersionOrders.NO_STEP || transactions.outcome(lists.owner(appender)) == Outcome.FAIL) {
             return;
         }
         int missing = lists.missing(appender);
-        if (missing != ListOrders.NO_STEP) {
+        if (missing != ListVersionOrders.NO_STEP) {
             report(
                     "G1b",
                     () -> what(read) + ", in the middle of a transaction of " + who(lists.owner(appender))
@@ -219,12 +219,12 @@ final class ReadAnomalies {
 
     private String what(int read) {
         return who(lists.owner(read)) + " read list " + transactions.shownKey(transactions.key(read)) + " as "
-                + StepWords.list(transactions, transactions.thing(read));
+                + StepDescriptions.list(transactions, transactions.thing(read));
     }
 
     /** Where two reads differ, if they are too long to be shown in full. */
     private String difference(int read, int longest) {
-        if (lists.size(longest) <= StepWords.ELEMENTS_MAX) {
+        if (lists.size(longest) <= StepDescriptions.ELEMENTS_MAX) {
             return "";
         }
         int one = transactions.thing(read);

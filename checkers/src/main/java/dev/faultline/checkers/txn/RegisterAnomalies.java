@@ -12,25 +12,25 @@ import java.util.function.Supplier;
  * reads (G1b), and reads that contradict their own transaction's earlier steps or observe its later ones.
  */
 final class RegisterAnomalies {
-    private final Registers registers;
+    private final RegisterReadsFrom registers;
     private final Transactions transactions;
     private final List<Anomaly> found = new ArrayList<>();
 
-    private RegisterAnomalies(Registers registers) {
+    private RegisterAnomalies(RegisterReadsFrom registers) {
         this.registers = registers;
         this.transactions = registers.transactions;
     }
 
-    static List<Anomaly> of(Registers registers) {
+    static List<Anomaly> of(RegisterReadsFrom registers) {
         RegisterAnomalies anomalies = new RegisterAnomalies(registers);
         Transactions transactions = registers.transactions;
-        int[] last = FilledArrays.ints(transactions.keys(), Registers.NONE);
+        int[] last = FilledArrays.ints(transactions.keys(), RegisterReadsFrom.NONE);
         for (int transaction = 0; transaction < transactions.size(); transaction++) {
             int first = transactions.first(transaction);
             for (int step = first; step < transactions.first(transaction + 1); step++) {
                 int key = transactions.key(step);
                 if (transactions.kind(step) == Transactions.READ) {
-                    anomalies.check(transaction, step, last[key] >= first ? last[key] : Registers.NONE);
+                    anomalies.check(transaction, step, last[key] >= first ? last[key] : RegisterReadsFrom.NONE);
                 }
                 last[key] = step;
             }
@@ -41,16 +41,16 @@ final class RegisterAnomalies {
     /** Checks one read. {@code before} is the transaction's previous step on the same register, if any. */
     private void check(int transaction, int read, int before) {
         int value = transactions.thing(read);
-        if (before != Registers.NONE && transactions.thing(before) == value) {
+        if (before != RegisterReadsFrom.NONE && transactions.thing(before) == value) {
             return; // already checked
         }
-        int writer = value == transactions.initial() ? Registers.NONE : registers.writer(read);
-        int owner = writer == Registers.NONE ? Registers.NONE : registers.writing(writer);
+        int writer = value == transactions.initial() ? RegisterReadsFrom.NONE : registers.writer(read);
+        int owner = writer == RegisterReadsFrom.NONE ? RegisterReadsFrom.NONE : registers.writing(writer);
         if (owner == transaction && writer > read) {
             report("future-read", () -> what(transaction, read) + ", a value that it wrote only later", transaction);
             return;
         }
-        if (before != Registers.NONE) {
+        if (before != RegisterReadsFrom.NONE) {
             report(
                     "internal",
                     () -> what(transaction, read) + " right after it had itself "
@@ -61,7 +61,7 @@ final class RegisterAnomalies {
         if (value == transactions.initial() || owner == transaction) {
             return;
         }
-        if (writer == Registers.NONE) {
+        if (writer == RegisterReadsFrom.NONE) {
             report(
                     "thin-air",
                     () -> what(transaction, read) + ", although no transaction ever wrote that value",

@@ -17,13 +17,13 @@ import java.util.stream.IntStream;
 final class RegisterDependencies {
     private RegisterDependencies() {}
 
-    static DependencyGraph of(Registers registers, VersionOrders assumed, Order order) {
+    static DependencyGraph of(RegisterReadsFrom registers, VersionOrders assumed, Order order) {
         Transactions transactions = registers.transactions;
         DependencyGraph graph = new DependencyGraph(transactions.size());
-        CausalPast.addReads(registers, graph);
+        CausalVisibilityOrder.addReads(registers, graph);
         assumed.addWrites(graph, node -> node, node -> node);
         DependencyGraph later = laterWriters(registers, assumed);
-        Fans fans = new Fans(graph, registers.writers.length);
+        FanOutEdges fans = new FanOutEdges(graph, registers.writers.length);
         int[][] writers = new int[registers.writers.length][];
         for (int reader = 0; reader < transactions.size(); reader++) {
             for (int read = registers.firstReads[reader]; read < registers.firstReads[reader + 1]; read++) {
@@ -34,34 +34,35 @@ final class RegisterDependencies {
                 fans.add(reader, version, writers[version], RW, registers.readSteps[read]);
             }
         }
-        new Precedence(graph, transactions, registers::happened, node -> node, node -> node).addTransitive(order.kind);
+        new PrecedenceEdges(graph, transactions, registers::happened, node -> node, node -> node)
+                .addTransitive(order.kind);
         return graph.freeze();
     }
 
     /** A graph of versions with edges to those known to be later. */
-    private static DependencyGraph laterWriters(Registers registers, VersionOrders assumed) {
+    private static DependencyGraph laterWriters(RegisterReadsFrom registers, VersionOrders assumed) {
         DependencyGraph later = new DependencyGraph(registers.writers.length);
         int written = registers.firstVersions[registers.transactions.size()];
         for (int version = 0; version < written; version++) {
             if (registers.happened(registers.writers[version])) {
-                later.add(written + registers.keys[version], version, WW, Dependencies.NONE);
+                later.add(written + registers.keys[version], version, WW, ListDependencies.NONE);
             }
         }
         for (int read = 0; read < registers.reads.length; read++) {
-            if (registers.updates[read] != Registers.NONE) {
-                later.add(registers.reads[read], registers.updates[read], WW, Dependencies.NONE);
+            if (registers.updates[read] != RegisterReadsFrom.NONE) {
+                later.add(registers.reads[read], registers.updates[read], WW, ListDependencies.NONE);
             }
         }
         for (int pair = 0; pair < assumed.pairs.edges(); pair++) {
             if (assumed.counts(pair)) {
-                later.add(assumed.pairs.from(pair), assumed.pairs.to(pair), WW, Dependencies.NONE);
+                later.add(assumed.pairs.from(pair), assumed.pairs.to(pair), WW, ListDependencies.NONE);
             }
         }
         return later.freeze();
     }
 
     /** The writers of the later versions, ascending, each once. */
-    private static int[] targets(DependencyGraph later, int version, Registers registers) {
+    private static int[] targets(DependencyGraph later, int version, RegisterReadsFrom registers) {
         int[] writers = new int[later.first(version + 1) - later.first(version)];
         Arrays.setAll(writers, i -> registers.writers[later.to(later.first(version) + i)]);
         Arrays.sort(writers);
@@ -78,17 +79,17 @@ final class RegisterDependencies {
      * Whether some order of the versions puts no rw on a cycle. It tries one: writers in the order of their known
      * dependencies, and where those leave a choice or form a cycle, in the order in which they began.
      */
-    static boolean hasOrderWithoutMisses(Registers registers, VersionOrders assumed, Order order) {
+    static boolean hasOrderWithoutMisses(RegisterReadsFrom registers, VersionOrders assumed, Order order) {
         DependencyGraph known = of(registers, assumed, order);
         int size = registers.transactions.size();
-        CommitOrder commits = new CommitOrder(known.nodes(), Long.MAX_VALUE);
+        DynamicTopologicalOrder commits = new DynamicTopologicalOrder(known.nodes(), Long.MAX_VALUE);
         DependencyGraph graph = new DependencyGraph(known.nodes());
         for (int edge = 0; edge < known.edges(); edge++) {
             commits.add(known.from(edge), known.to(edge), known.kind(edge), known.cause(edge));
             graph.add(known.from(edge), known.to(edge), known.kind(edge), known.cause(edge));
         }
         commits.arrange(IntStream.range(0, size).toArray());
-        VersionSearch.addOrder(registers, commits, graph);
+        VersionOrderSearch.addOrder(registers, commits, graph);
         DependencyGraph core = graph.freeze().core(-1);
         return IntStream.range(0, core.edges()).noneMatch(edge -> core.kind(edge) == RW);
     }

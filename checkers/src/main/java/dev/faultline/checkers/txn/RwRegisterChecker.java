@@ -57,8 +57,9 @@ public final class RwRegisterChecker extends IsolationChecker {
 
     @Override
     Finding analyze(History history) {
-        Registers registers = new Registers(Transactions.ofRegisters(history, initial));
-        return new IsolationFinding(level(), RegisterAnomalies.of(registers), new RegisterLevels(registers, keyOrders))
+        RegisterReadsFrom registers = new RegisterReadsFrom(Transactions.ofRegisters(history, initial));
+        return new IsolationFinding(
+                        level(), RegisterAnomalies.of(registers), new RegisterLevelDecider(registers, keyOrders))
                 .find(name(), registers.answered());
     }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.checkers.txn;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.Parts;
+import dev.faultline.checkers.internal.OperationValueParser;
 import dev.faultline.checkers.internal.atomic.SagaChecker;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +46,7 @@ record SagaBalances(List<Operation> reads, List<Operation> unsettled, Optional<S
                 Optional.ofNullable(read).ifPresent(unsettled::add);
                 continue;
             }
-            Collection<?> sagas = new Parts(running).collection(running.result());
+            Collection<?> sagas = new OperationValueParser(running).collection(running.result());
             Operation before = last(calls, "read", running.invokedRank());
             if (!sagas.isEmpty()) {
                 lack = SagaChecker.stillRunning(sagas);

@@ -38,12 +38,12 @@ final class VersionOrders {
     /** The registers with such an anomaly, whose pairs are not used to order transactions. */
     private final BitSet contradicted = new BitSet();
 
-    private final Registers registers;
+    private final RegisterReadsFrom registers;
     private final Transactions transactions;
     private final Set<KeyOrder> assumed;
     private final Long2ObjectOpenHashMap<int[]> frontiers = new Long2ObjectOpenHashMap<>();
 
-    VersionOrders(Registers registers, Set<KeyOrder> assumed) {
+    VersionOrders(RegisterReadsFrom registers, Set<KeyOrder> assumed) {
         this.registers = registers;
         this.transactions = registers.transactions;
         this.assumed = assumed;
@@ -52,7 +52,8 @@ final class VersionOrders {
         for (int writer = 0; assumed.contains(KeyOrder.WRITES_FOLLOW_READS) && writer < transactions.size(); writer++) {
             for (int read = registers.firstReads[writer]; read < registers.firstReads[writer + 1]; read++) {
                 int update = registers.updates[read];
-                if (update != Registers.NONE && registers.writers[registers.reads[read]] != Registers.NONE) {
+                if (update != RegisterReadsFrom.NONE
+                        && registers.writers[registers.reads[read]] != RegisterReadsFrom.NONE) {
                     pairs.add(registers.reads[read], update, WW, registers.versionSteps[update]);
                 }
             }
@@ -133,7 +134,7 @@ final class VersionOrders {
         for (int i = 0; i < versions.size(); i += 2) {
             int version = versions.getInt(i);
             IntArrayList more = new IntArrayList(frontiers.get(frontier(transaction, version)));
-            if (registers.writers[version] != Registers.NONE && !more.contains(version)) {
+            if (registers.writers[version] != RegisterReadsFrom.NONE && !more.contains(version)) {
                 more.add(version);
                 frontiers.put(frontier(transaction, version), more.toIntArray());
             }
@@ -146,7 +147,7 @@ final class VersionOrders {
      * @param from the node of the earlier writer
      * @param to the node of the later writer
      */
-    void addWrites(Edges graph, IntUnaryOperator from, IntUnaryOperator to) {
+    void addWrites(GraphBuilder graph, IntUnaryOperator from, IntUnaryOperator to) {
         for (int pair = 0; pair < pairs.edges(); pair++) {
             int later = pairs.to(pair);
             if (counts(pair)) {
@@ -174,13 +175,13 @@ final class VersionOrders {
 
     private void findContradictions() {
         int[] component = pairs.components(-1);
-        Path path = new Path(pairs, -1, component);
+        ShortestCycle path = new ShortestCycle(pairs, -1, component);
         // A read of an older version is the likely culprit, so pairs that lead back in time are tried first.
         for (boolean backwards : new boolean[] {true, false}) {
             for (int pair = 0; pair < pairs.edges(); pair++) {
                 int from = pairs.from(pair);
                 int to = pairs.to(pair);
-                boolean initial = registers.writers[to] == Registers.NONE;
+                boolean initial = registers.writers[to] == RegisterReadsFrom.NONE;
                 boolean cyclic = component[from] >= 0 && component[from] == component[to] && (to < from || !backwards);
                 if ((initial || cyclic) && counts(pair)) {
                     contradicted.set(registers.keys[to]);

@@ -19,7 +19,7 @@ public interface Witness {
 
     /** Creates a witness that also has the further sentences of a {@link #story}. */
     static Witness of(String summary, List<String> story, Cited... cited) {
-        return new Sentence(summary, List.copyOf(story), List.of(cited));
+        return new FixedTextWitness(summary, List.copyOf(story), List.of(cited));
     }
 
     /** Describes the violation in one sentence without a line break. */

@@ -184,8 +184,8 @@ class SetCheckerTest {
                     .containsEntry("lost", oracle.lost.size())
                     .containsEntry("unexpected", oracle.unexpected.size())
                     .containsEntry("recovered", oracle.recovered.size())
-                    .containsEntry("lost elements", Ranges.of(List.copyOf(oracle.lost)))
-                    .containsEntry("recovered elements", Ranges.of(List.copyOf(oracle.recovered)));
+                    .containsEntry("lost elements", RangeFormat.of(List.copyOf(oracle.lost)))
+                    .containsEntry("recovered elements", RangeFormat.of(List.copyOf(oracle.recovered)));
         }
         assertThat(seen)
                 .hasSize(3)

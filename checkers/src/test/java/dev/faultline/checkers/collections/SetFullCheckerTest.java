@@ -146,11 +146,11 @@ class SetFullCheckerTest {
                     .isEqualTo(List.of(
                             oracle.verdict(false),
                             oracle.verdict(true),
-                            Ranges.of(List.copyOf(oracle.lost)),
-                            Ranges.of(List.copyOf(oracle.missing)),
-                            Ranges.of(List.copyOf(oracle.duplicated)),
-                            Ranges.of(List.copyOf(oracle.stale)),
-                            Ranges.of(List.copyOf(oracle.neverRead)),
+                            RangeFormat.of(List.copyOf(oracle.lost)),
+                            RangeFormat.of(List.copyOf(oracle.missing)),
+                            RangeFormat.of(List.copyOf(oracle.duplicated)),
+                            RangeFormat.of(List.copyOf(oracle.stale)),
+                            RangeFormat.of(List.copyOf(oracle.neverRead)),
                             oracle.stable.size() + oracle.stale.size(),
                             oracle.unexpected.size()));
             oracle.duplicated.clear();

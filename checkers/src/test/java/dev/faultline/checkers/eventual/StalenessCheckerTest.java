@@ -152,12 +152,13 @@ class StalenessCheckerTest {
     void two_versions_are_decided_in_linear_time_as_by_the_search() {
         for (long seed = 0; seed < SEEDS; seed++) {
             History history = random(seed, 60, 4, 2);
-            Clusters clusters = new Clusters(history.columns(), new Register(0L));
-            for (int[] chunk : clusters.unexplained == Clusters.NONE ? Chunks.of(clusters) : List.<int[]>of()) {
-                boolean two = Versions.of(clusters, chunk, 2, new VersionSearch.Steps(0))
+            ValueClusters clusters = new ValueClusters(history.columns(), new Register(0L));
+            for (int[] chunk :
+                    clusters.unexplained == ValueClusters.NONE ? IndependentChunks.of(clusters) : List.<int[]>of()) {
+                boolean two = KAtomicityBounds.of(clusters, chunk, 2, new KAtomicitySearch.Steps(0))
                                 .least()
                         == 2;
-                assertThat(new VersionSearch(clusters, chunk, 2, new VersionSearch.Steps(1_000_000)).run())
+                assertThat(new KAtomicitySearch(clusters, chunk, 2, new KAtomicitySearch.Steps(1_000_000)).run())
                         .as("seed %d %s", seed, Arrays.toString(chunk))
                         .isEqualTo(two);
             }

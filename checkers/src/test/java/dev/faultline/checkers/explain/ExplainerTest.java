@@ -113,7 +113,7 @@ class ExplainerTest {
         Set<String> possible =
                 EveryOrder.ends(before, model).stream().map(Model::describe).collect(Collectors.toSet());
         assertThat(possible).containsAll(told);
-        assertThat(told).hasSize(Math.min(possible.size(), Frontier.PATHS_MAX));
+        assertThat(told).hasSize(Math.min(possible.size(), FinalPathSearch.PATHS_MAX));
     }
 
     private static <S extends Model<S>> void replay(FinalPath path, List<Operation> before, Operation misfit, S model) {

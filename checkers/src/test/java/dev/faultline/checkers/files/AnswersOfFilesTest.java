@@ -19,8 +19,10 @@ class AnswersOfFilesTest {
             read.addAll(0, List.of(2 * record, -record));
         }
         events.addAll(List.of(Event.invoke(1, "read", List.of("d/f", "")), Event.ok(1, "read", List.of("d/f", read))));
-        assertThat(Answers.breaches(Directory.allOf(History.of(events)).get(0)))
-                .extracting(Breach::kind)
-                .containsExactly(Breach.Kind.UNFOUNDED, Breach.Kind.CONFLICTING, Breach.Kind.STALE);
+        assertThat(FileResultCheck.breaches(
+                        DirectoryHistory.allOf(History.of(events)).get(0)))
+                .extracting(FileViolation::kind)
+                .containsExactly(
+                        FileViolation.Kind.UNFOUNDED, FileViolation.Kind.CONFLICTING, FileViolation.Kind.STALE);
     }
 }

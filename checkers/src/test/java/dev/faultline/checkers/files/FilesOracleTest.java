@@ -71,7 +71,7 @@ class FilesOracleTest {
     }
 
     private static Stream<Effect> effects(Operation call) {
-        String path = Directory.path(call);
+        String path = DirectoryHistory.path(call);
         return switch (call.function()) {
             case "create" -> Stream.of(new Effect(Does.LINK, path, call));
             case "append" -> Stream.of(new Effect(Does.WRITE, path, call));
@@ -114,7 +114,7 @@ class FilesOracleTest {
         seen.stream()
                 .filter(effect -> effect.does == Does.UNLINK)
                 .forEach(effect -> names.remove(effect.path.substring(2)));
-        boolean there = names.contains(Directory.path(call).replace("d/", ""));
+        boolean there = names.contains(DirectoryHistory.path(call).replace("d/", ""));
         Map<String, List<?>> contents = contents(call);
         return switch (call.function()) {
             case "create" -> there != call.isOk();
@@ -184,7 +184,7 @@ class FilesOracleTest {
                     .map(file -> (List<?>) file)
                     .forEach(file -> contents.put((String) file.get(0), (List<?>) file.get(1)));
         } else if (call.function().equals("read") && call.pair().second() instanceof List<?> records) {
-            contents.put(Directory.path(call).substring(2), records);
+            contents.put(DirectoryHistory.path(call).substring(2), records);
         }
         return contents;
     }

@@ -267,6 +267,6 @@ class CallSpellingsTest {
                 .hasMessageContaining("expected some record to have the specified field \"lost\"");
         assertThatThrownBy(() -> new Spelling(Map.of("colour", "c"), Map.of()))
                 .hasMessageContaining("one of client, op, key");
-        assertThat(Spelling.MEANINGS).allMatch(meaning -> Part.of(meaning) != null);
+        assertThat(Spelling.MEANINGS).allMatch(meaning -> FieldRole.of(meaning) != null);
     }
 }

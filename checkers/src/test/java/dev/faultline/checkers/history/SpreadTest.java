@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SpreadTest {
-    private final Values.Spread spread = new Values.Spread();
+    private final ValueInterner.Spread spread = new ValueInterner.Spread();
 
     @Test
     void balances_that_sum_up_to_the_same_are_told_apart_by_their_hashes() {

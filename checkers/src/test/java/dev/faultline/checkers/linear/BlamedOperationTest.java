@@ -61,12 +61,12 @@ class BlamedOperationTest {
     @ParameterizedTest
     @MethodSource("oracles")
     <S extends Model<S>> void by_searches_in_turns_and_few_completions(Oracle<S> oracle) {
-        Decider<S> decider = new Decider<>(oracle.model(), Budget.DEFAULT, List.of(), true);
+        SingleObjectCheck<S> decider = new SingleObjectCheck<>(oracle.model(), Budget.DEFAULT, List.of(), true);
         for (long seed = 0; seed < HISTORIES; seed++) {
             List<Operation> operations = oracle.history(seed).judged();
-            Search.Result result = TurnsOracle.judge(operations, oracle.model());
+            LinearizationSearch.Result result = TurnsOracle.judge(operations, oracle.model());
             Operation expected = BruteForce.firstMisfit(operations, oracle.initial(), oracle.specification());
-            Operation found = result instanceof Search.Impossible impossible
+            Operation found = result instanceof LinearizationSearch.Impossible impossible
                     ? Violation.locate(null, operations, impossible, decider).misfit()
                     : null;
             assertThat(found).as("seed %d", seed).isEqualTo(expected);

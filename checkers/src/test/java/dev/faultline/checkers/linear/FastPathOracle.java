@@ -22,25 +22,35 @@ import org.jspecify.annotations.Nullable;
 final class FastPathOracle {
     /** A fast path, what it is to decide, and the plain object that decides it too. */
     enum Subject {
-        QUEUE(new QueueOrder(), RandomObjects.Kind.FIFO_QUEUE, new FifoQueue(), List.of(), PlainObjects::fifoQueue),
+        QUEUE(new QueueFastPath(), RandomObjects.Kind.FIFO_QUEUE, new FifoQueue(), List.of(), PlainObjects::fifoQueue),
         UNORDERED_QUEUE(
-                new QueueOrder(),
+                new QueueFastPath(),
                 RandomObjects.Kind.FIFO_QUEUE,
                 new UnorderedQueue(),
                 Set.of(List.of()),
                 PlainObjects::unorderedQueue),
-        STACK(new StackLayers(), RandomObjects.Kind.STACK, new Stack(), List.of(), PlainObjects::stack),
+        STACK(new StackFastPath(), RandomObjects.Kind.STACK, new Stack(), List.of(), PlainObjects::stack),
         PRIORITY(
-                new PriorityOrder(),
+                new PriorityQueueFastPath(),
                 RandomObjects.Kind.PRIORITY_QUEUE,
                 new PriorityQueue(),
                 List.of(),
                 PlainObjects::priorityQueue),
-        SET(new ElementSpans(), RandomObjects.Kind.SET, new ElementSet(), Set.of(), PlainObjects::set),
-        GROWING_SET(new GrowingSet(), RandomObjects.Kind.GROWING_SET, new ElementSet(), Set.of(), PlainObjects::set),
-        TEXT(new TextChains(), RandomObjects.Kind.TEXT, new KeyValue(), "", PlainObjects::keyValue),
-        COUNTER(new CounterSweep(), RandomObjects.Kind.COUNTER, new Counter(), 0L, PlainObjects::counter),
-        LOCK(new OwnerSessions(), RandomObjects.Kind.OWNER_MUTEX, new OwnerMutex(), "free", PlainObjects::ownerMutex);
+        SET(new SetFastPath(), RandomObjects.Kind.SET, new ElementSet(), Set.of(), PlainObjects::set),
+        GROWING_SET(
+                new GrowOnlySetFastPath(),
+                RandomObjects.Kind.GROWING_SET,
+                new ElementSet(),
+                Set.of(),
+                PlainObjects::set),
+        TEXT(new StringAppendFastPath(), RandomObjects.Kind.TEXT, new KeyValue(), "", PlainObjects::keyValue),
+        COUNTER(new CounterFastPath(), RandomObjects.Kind.COUNTER, new Counter(), 0L, PlainObjects::counter),
+        LOCK(
+                new OwnerLockFastPath(),
+                RandomObjects.Kind.OWNER_MUTEX,
+                new OwnerMutex(),
+                "free",
+                PlainObjects::ownerMutex);
 
         final FastPath path;
         final RandomObjects.Kind kind;

@@ -61,7 +61,7 @@ class LostElementsTest {
         for (long seed = 0; seed < 2_000; seed++) {
             List<Operation> operations =
                     RandomObjects.history(RandomObjects.Kind.GROWING_SET, seed).judged();
-            if (new GrowingSet().decide(Operations.of(operations), new ElementSet())
+            if (new GrowOnlySetFastPath().decide(Operations.of(operations), new ElementSet())
                     instanceof Answer.Possible possible) {
                 orders++;
                 int latest = -1;

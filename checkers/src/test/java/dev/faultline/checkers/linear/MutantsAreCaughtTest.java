@@ -62,147 +62,155 @@ class MutantsAreCaughtTest {
         return List.of(
                 search(
                         "alike: the one that ends first",
-                        "Search",
+                        "LinearizationSearch",
                         "problem.endOf[op] < end)",
                         "problem.endOf[op] > end)"),
                 search(
                         "alike: only of the same kind",
-                        "Search",
+                        "LinearizationSearch",
                         "problem.kindOf[op] == kind && problem.endOf",
                         "problem.endOf"),
                 search(
                         "observed: by open operations",
-                        "Search",
+                        "LinearizationSearch",
                         "if (needed[problem.kindOf[walk.openOp[slot]]] == value) {",
                         "if (value < -5) {"),
                 search(
                         "observed: by crashed operations",
-                        "Search",
+                        "LinearizationSearch",
                         "if (walk.invoked[c] > 0 && needed[problem.kindOfClass[c]] == value) {",
                         "if (value < -5) {"),
                 search(
                         "orphan: only when nobody can put it again",
-                        "Search",
+                        "LinearizationSearch",
                         "needs > 0 && walk.puts[walk.state] == 0",
                         "needs > 0"),
-                search("orphan: the operation's own need is met", "Search", "needs--;", "needs++;"),
-                search("overused: at all", "Linearized", "overused = true;", "overused = false;"),
+                search("orphan: the operation's own need is met", "LinearizationSearch", "needs--;", "needs++;"),
+                search("overused: at all", "LinearizationBuilder", "overused = true;", "overused = false;"),
                 search(
                         "overused: not before it was invoked",
-                        "Linearized",
+                        "LinearizationBuilder",
                         "|| invoked.get(use) >= walk.orderPositions[i]",
                         ""),
-                search("overwritten: only what needs nothing", "Walk", "free[w] |= blind[w] &", "free[w] |= open[w] &"),
+                search(
+                        "overwritten: only what needs nothing",
+                        "SearchCursor",
+                        "free[w] |= blind[w] &",
+                        "free[w] |= open[w] &"),
                 search(
                         "overwritten: may still be used",
-                        "Search",
+                        "LinearizationSearch",
                         "if (mayTake(ending)) {",
                         "if (!walk.isFree(problem.slotOf[ending]) && mayTake(ending)) {"),
                 search(
                         "overwritten: placed before the write that did it",
-                        "Linearized",
+                        "LinearizationBuilder",
                         "while (!overwrites(entries[at]));",
                         "while (at > count - 1);"),
                 search(
                         "idle crash: a crashed write of what is there may overwrite others",
-                        "Search",
+                        "LinearizationSearch",
                         "(next != walk.state || (problem.isBlind(kind) && walk.wouldFree()))",
                         "next != walk.state"),
                 search(
                         "idle: taken only where legal",
-                        "Walk",
+                        "SearchCursor",
                         "if (problem.transitions.step(state, kind) != Transitions.ILLEGAL) {",
                         "if (kind >= 0) {"),
                 search(
                         "visited: with no fewer idle ones",
-                        "Memo",
+                        "VisitedConfigurations",
                         "if ((fresh[i] & ~vectors[at + i]) != 0) {",
                         "if ((~fresh[i] & vectors[at + i]) != 0) {"),
                 search(
                         "visited: free is better than done, not worse",
-                        "Memo",
+                        "VisitedConfigurations",
                         "if ((((fresh[i] ^ vectors[at + i]) | fresh[i + writes]) & ~free) != 0) {",
                         "if ((((fresh[i] ^ vectors[at + i]) | free) & ~fresh[i + writes]) != 0) {"),
                 search(
                         "visited: what is not free must be the same",
-                        "Memo",
+                        "VisitedConfigurations",
                         "if ((((fresh[i] ^ vectors[at + i]) | fresh[i + writes]) & ~free) != 0) {",
                         "if (free < 0 && free > 0) {"),
                 search(
                         "visited: with the same others done",
-                        "Memo",
+                        "VisitedConfigurations",
                         "key[w] = linearized & ~(walk.idle[w] | walk.blind[w]);",
                         "key[w] = 0;"),
                 search(
                         "visited: with no more crashed ones used",
-                        "Memo",
+                        "VisitedConfigurations",
                         "if (vectors[at + i] > fresh[i]) {",
                         "if (vectors[at + i] < fresh[i]) {"),
                 search(
                         "preparation: crashed writes that somebody needs stay",
-                        "Preparation",
+                        "SearchProblemBuilder",
                         "(put[op] >= 0 && wanted[put[op]])",
                         "false"),
                 search(
                         "preparation: bounded by a need only when nobody else writes it",
-                        "Preparation",
+                        "SearchProblemBuilder",
                         "&& writers[value] == 1",
                         ""),
-                search("preparation: the initial value needs no writer", "Preparation", "&& value != initial", ""),
+                search(
+                        "preparation: the initial value needs no writer",
+                        "SearchProblemBuilder",
+                        "&& value != initial",
+                        ""),
                 zones(
                         "zones: no value is written twice",
-                        "Chains",
+                        "CasChains",
                         "if (writer[value] != NONE) {",
                         "if (value < -5) {"),
                 zones(
                         "zones: the initial value counts as written",
-                        "Chains",
+                        "CasChains",
                         "writer[columns.initial] = CREATION;",
                         ""),
                 zones(
                         "zones: crashed writes that somebody needs stay",
-                        "Chains",
+                        "CasChains",
                         "if (cause >= 0 && !kept[cause]) {",
                         "if (cause < -5) {"),
                 zones(
                         "zones: crashed writes that nobody needs go",
-                        "Chains",
+                        "CasChains",
                         "if (ok[op]) {\n                kept",
                         "{\n                kept"),
                 zones(
                         "zones: a value is replaced once",
-                        "Chains",
+                        "CasChains",
                         "if (nextLink[needed] != NONE) {",
                         "if (needed < -5) {"),
                 zones(
                         "zones: no value comes from itself",
-                        "Chains",
+                        "CasChains",
                         "if (zones.linksWalked < present) {",
                         "if (present < 0) {"),
                 zones(
                         "zones: a writer does not complete before what it comes from",
-                        "Chains",
+                        "CasChains",
                         "if (completed(by) < invoked(latest)) {",
                         "if (by < -5) {"),
                 zones(
                         "zones: a reader does not complete before what it comes from",
-                        "Chains",
+                        "CasChains",
                         "if (completed[reader] < invoked(latest)) {",
                         "if (reader < -5) {"),
-                zones("zones: chains do not overlap", "Chains", "f(chain) < s(forward)", "f(chain) < -5"),
+                zones("zones: chains do not overlap", "CasChains", "f(chain) < s(forward)", "f(chain) < -5"),
                 zones(
                         "zones: a backward zone may stand in nobody's way",
-                        "Chains",
+                        "CasChains",
                         "forward = f(chain) < s(chain) ? chain : forward;",
                         "forward = chain;"),
                 zones(
                         "zones: ordered by the lesser moment",
-                        "Chains",
+                        "CasChains",
                         "Math.min(f(chain), s(chain))",
                         "Math.max(f(chain), s(chain))"),
                 zones(
                         "zones: reads that learned nothing keep their place",
-                        "Chains",
+                        "CasChains",
                         "invoked[op] < moment",
                         "invoked[op] < 0"));
     }
@@ -274,8 +282,8 @@ class MutantsAreCaughtTest {
     @Test
     void what_was_not_broken_is_not_caught() throws IOException {
         Path root = Path.of("src/main/java/dev/faultline/checkers/linear");
-        Path file = root.resolve("Search.java");
-        MutatedPackage same = MutatedPackage.compile("Search", Files.readString(file), classes);
+        Path file = root.resolve("LinearizationSearch.java");
+        MutatedPackage same = MutatedPackage.compile("LinearizationSearch", Files.readString(file), classes);
         assertThat(isCaughtBy(List.of(Oracle.casRegisters(false)), same, "search", 0, Scale.of(HISTORIES)))
                 .isFalse();
         assertThat(isCaughtBy(List.of(Oracle.casRegisters(true)), same, "auto", 0, Scale.of(HISTORIES)))

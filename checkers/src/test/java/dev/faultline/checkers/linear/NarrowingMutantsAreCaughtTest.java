@@ -43,7 +43,7 @@ class NarrowingMutantsAreCaughtTest {
     }
 
     private static Mutant part(String rule, String oracle, String original, String replacement) {
-        return new Mutant(rule, oracle, "ValueParts", original, replacement);
+        return new Mutant(rule, oracle, "HistoryRelaxations", original, replacement);
     }
 
     static List<Mutant> mutants() {
@@ -93,9 +93,9 @@ class NarrowingMutantsAreCaughtTest {
                 new Mutant(
                         "only what is impossible is told as such",
                         "registers",
-                        "Narrowing",
-                        "if (result instanceof Search.Impossible) {",
-                        "if (result instanceof Search.Found) {"));
+                        "ConflictWindowSearch",
+                        "if (result instanceof LinearizationSearch.Impossible) {",
+                        "if (result instanceof LinearizationSearch.Found) {"));
     }
 
     static List<Mutant> sample() {

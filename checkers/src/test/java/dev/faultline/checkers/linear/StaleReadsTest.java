@@ -92,7 +92,7 @@ class StaleReadsTest {
     }
 
     private static boolean explainedEarlier(long nanos, List<Operation> operations) {
-        return BruteForce.isLinearizable(EarlierReads.by(nanos, operations, REGISTER), null, BruteForce::register);
+        return BruteForce.isLinearizable(DeltaRelaxation.by(nanos, operations, REGISTER), null, BruteForce::register);
     }
 
     private static boolean explainedBy(int versions, List<Operation> operations) {
@@ -132,7 +132,7 @@ class StaleReadsTest {
         return timed;
     }
 
-    private static Decider<CasRegister> decider() {
-        return new Decider<>(REGISTER, Budget.DEFAULT, Algorithm.paths(Algorithm.AUTO), true);
+    private static SingleObjectCheck<CasRegister> decider() {
+        return new SingleObjectCheck<>(REGISTER, Budget.DEFAULT, Algorithm.paths(Algorithm.AUTO), true);
     }
 }

@@ -30,14 +30,14 @@ class TurnsAgreeWithBruteForceTest {
         for (long seed = 0; seed < HISTORIES; seed++) {
             List<Operation> operations = oracle.history(seed).judged();
             boolean expected = BruteForce.isLinearizable(operations, oracle.initial(), oracle.specification());
-            Search.Result result = TurnsOracle.judge(operations, oracle.model());
-            if (result instanceof Search.Found found) {
+            LinearizationSearch.Result result = TurnsOracle.judge(operations, oracle.model());
+            if (result instanceof LinearizationSearch.Found found) {
                 assertThat(expected).as("possible, seed %d", seed).isTrue();
                 assertThat(oracle.replay(operations, found.order()))
                         .as("seed %d", seed)
                         .isEmpty();
             } else {
-                assertThat(result).as("seed %d", seed).isInstanceOf(Search.Impossible.class);
+                assertThat(result).as("seed %d", seed).isInstanceOf(LinearizationSearch.Impossible.class);
                 assertThat(expected).as("possible, seed %d", seed).isFalse();
             }
         }

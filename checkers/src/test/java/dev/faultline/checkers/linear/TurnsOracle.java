@@ -21,10 +21,10 @@ final class TurnsOracle {
     private TurnsOracle() {}
 
     /** The small history judged as a large one is. */
-    static <S extends Model<S>> Search.Result judge(List<Operation> operations, S model) {
-        Narrowing narrowing =
-                new Narrowing(() -> new ValueParts(operations, (HoldsOneValue) model), 1, Operation.NEVER);
-        return new Portfolio(Preparation.prepare(operations, model), Budget.DEFAULT, narrowing, 1).run();
+    static <S extends Model<S>> LinearizationSearch.Result judge(List<Operation> operations, S model) {
+        ConflictWindowSearch narrowing = new ConflictWindowSearch(
+                () -> new HistoryRelaxations(operations, (HoldsOneValue) model), 1, Operation.NEVER);
+        return new SearchPortfolio(SearchProblemBuilder.prepare(operations, model), Budget.DEFAULT, narrowing, 1).run();
     }
 
     /** The first history that is judged wrongly; null when there is none among so many. */
@@ -37,11 +37,12 @@ final class TurnsOracle {
             long seed = (first + tried) % seeds;
             List<Operation> operations = oracle.history(seed).judged();
             boolean expected = BruteForce.isLinearizable(operations, oracle.initial(), oracle.specification());
-            Search.Result result = judge(operations, oracle.model());
-            if (result instanceof Search.Found != expected) {
+            LinearizationSearch.Result result = judge(operations, oracle.model());
+            if (result instanceof LinearizationSearch.Found != expected) {
                 return "seed " + seed + ": " + (expected ? "possible" : "impossible") + ", but " + result;
             }
-            if (result instanceof Search.Impossible found && !found.clash().isEmpty()) {
+            if (result instanceof LinearizationSearch.Impossible found
+                    && !found.clash().isEmpty()) {
                 List<Operation> forgetful = operations.stream()
                         .map(operation -> found.clash().contains(operation) ? operation : operation.crashed())
                         .toList();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.HoldsKeys;
+import dev.faultline.checkers.internal.MultiKeyModel;
 import dev.faultline.checkers.model.KeyValueMap;
 import dev.faultline.checkers.model.Model;
 import dev.faultline.checkers.model.MultiRegister;
@@ -73,7 +73,7 @@ class UnreadWritesTest {
         assertThat(checker.check(History.of(events)).word()).isEqualTo(foundInB == 1 ? "valid" : "invalid");
     }
 
-    private static <S extends Model<S> & HoldsKeys> void agree(
+    private static <S extends Model<S> & MultiKeyModel> void agree(
             S model, BruteForce.Specification specification, Function<Random, Call> calls) {
         Oracle<S> oracle =
                 new Oracle<>(model, Map.of(), false, specification, (shape, seed) -> history(new Random(seed), calls));

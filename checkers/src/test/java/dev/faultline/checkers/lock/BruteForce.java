@@ -22,7 +22,7 @@ final class BruteForce {
                 acquisitions.add(operation);
             }
         }
-        return ordered(effects, Effect.NOBODY, false) && ordered(acquisitions, Effect.NOBODY, true);
+        return ordered(effects, TokenEvidence.NOBODY, false) && ordered(acquisitions, TokenEvidence.NOBODY, true);
     }
 
     private static boolean ordered(List<Operation> left, long token, boolean growing) {

@@ -55,7 +55,7 @@ class CausalClocksTest {
     }
 
     /** The same from sets of all transactions in each past: who wrote to what was read comes before whom it was read from. */
-    private static int[] circles(Registers registers, Transactions transactions) {
+    private static int[] circles(RegisterReadsFrom registers, Transactions transactions) {
         DependencyGraph graph = new DependencyGraph(transactions.size());
         int[] last = new int[CLIENTS];
         Arrays.fill(last, -1);
@@ -96,7 +96,7 @@ class CausalClocksTest {
         int without = 0;
         for (long seed = 0; seed < HISTORIES; seed++) {
             Transactions transactions = Transactions.ofRegisters(history(seed));
-            Registers registers = new Registers(transactions);
+            RegisterReadsFrom registers = new RegisterReadsFrom(transactions);
             int[] expected = circles(registers, transactions);
             int[] found = Objects.requireNonNull(CausalClocks.of(registers, Long.MAX_VALUE))
                     .components(-1);

@@ -1,6 +1,6 @@
 package dev.faultline.docker;
 
-import dev.faultline.docker.internal.StepsProgress;
+import dev.faultline.docker.internal.ProvisioningProgress;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderException;
@@ -74,8 +74,9 @@ public final class DockerSource implements ProviderSource {
                 new dev.faultline.harness.cluster.docker.Images(images.node(image), images.toxiproxy()),
                 clock,
                 new DockerProvider.Layers(
-                        node -> Provisioner.ofThisMachine().withTierPrograms(node, new StepsProgress(steps)),
-                        () -> Provisioner.ofThisMachine().withPrometheus(images.node(), new StepsProgress(steps))));
+                        node -> Provisioner.ofThisMachine().withTierPrograms(node, new ProvisioningProgress(steps)),
+                        () -> Provisioner.ofThisMachine()
+                                .withPrometheus(images.node(), new ProvisioningProgress(steps))));
     }
 
     /**
@@ -84,6 +85,6 @@ public final class DockerSource implements ProviderSource {
      * @param systems the systems whose images are needed in addition to the node image
      */
     public static Images images(Collection<String> systems, Steps steps) {
-        return Provisioner.ofThisMachine().provision(new StepsProgress(steps), systems);
+        return Provisioner.ofThisMachine().provision(new ProvisioningProgress(steps), systems);
     }
 }

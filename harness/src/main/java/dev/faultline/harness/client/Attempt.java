@@ -23,7 +23,7 @@ final class Attempt {
     }
 
     /**
-     * @param rushed whether the invocation is part of a {@link Rush}
+     * @param rushed whether the invocation is part of a {@linkplain HighRateDetector period of high rate}
      */
     Attempt(Invocation invocation, Consumer<Completion> done, boolean rushed) {
         this.rushed = rushed;

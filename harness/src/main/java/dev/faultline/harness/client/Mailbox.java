@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Parking and unparking a thread takes 7 to 10 µs on a virtual machine, which is more than all other work of the
  * harness for an operation. Half of that cost falls on the scheduler thread, which all clients wait for. Yielding costs
- * a third as much, and costs the scheduler thread nothing. During a {@link Rush}, a client therefore yields a few times
+ * a third as much, and costs the scheduler thread nothing. During a {@linkplain HighRateDetector period of high rate}, a client therefore yields a few times
  * before it parks. If no attempt arrives meanwhile, as with paced operations, it parks immediately the next few times,
  * to leave the CPUs to the system under test and the JIT compiler.
  */

@@ -1,6 +1,6 @@
 package dev.faultline.harness.client;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Completion.Outcome;
 import dev.faultline.harness.operation.Invocation;
@@ -37,7 +37,7 @@ final class ProcessThread {
         this.thread = first.thread();
         this.factory = factory;
         this.scheduler = scheduler;
-        this.carrier = Daemons.create("process " + process, this::run);
+        this.carrier = DaemonThreads.create("process " + process, this::run);
         carrier.start();
     }
 

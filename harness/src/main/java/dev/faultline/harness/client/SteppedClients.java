@@ -19,7 +19,7 @@ public final class SteppedClients implements Clients {
     private final Duration grace;
     private final Scheduler scheduler;
     private final Answers answers;
-    private final SortedMap<Integer, SteppedProcess> processes = new TreeMap<>();
+    private final SortedMap<Integer, VirtualTimeProcess> processes = new TreeMap<>();
 
     /**
      * @param timeout the time limit of an operation, which the client should enforce itself
@@ -37,27 +37,27 @@ public final class SteppedClients implements Clients {
 
     @Override
     public void invoke(Invocation invocation, Consumer<Completion> done) {
-        SteppedProcess carrier = carrier(invocation);
+        VirtualTimeProcess carrier = carrier(invocation);
         Attempt attempt = new Attempt(invocation, done);
         long end = scheduler.nanos() + timeout.plus(grace).toNanos();
         scheduler.at(end, () -> giveUp(attempt, carrier));
         carrier.perform(attempt);
     }
 
-    private SteppedProcess carrier(Invocation invocation) {
-        SteppedProcess present = processes.get(invocation.thread());
+    private VirtualTimeProcess carrier(Invocation invocation) {
+        VirtualTimeProcess present = processes.get(invocation.thread());
         if (present != null && present.carries(invocation)) {
             return present;
         }
         if (present != null) {
             present.end();
         }
-        SteppedProcess fresh = new SteppedProcess(invocation, factory, scheduler, answers);
+        VirtualTimeProcess fresh = new VirtualTimeProcess(invocation, factory, scheduler, answers);
         processes.put(invocation.thread(), fresh);
         return fresh;
     }
 
-    private void giveUp(Attempt attempt, SteppedProcess carrier) {
+    private void giveUp(Attempt attempt, VirtualTimeProcess carrier) {
         if (attempt.settleSent()) {
             carrier.end();
             attempt.deliver(FailureOutcome.timedOut(attempt.invocation(), timeout));
@@ -66,7 +66,7 @@ public final class SteppedClients implements Clients {
 
     @Override
     public void close() {
-        processes.values().forEach(SteppedProcess::end);
+        processes.values().forEach(VirtualTimeProcess::end);
         processes.clear();
     }
 }

@@ -27,7 +27,7 @@ public final class ThreadedClients implements Clients {
     private final Scheduler scheduler;
     private final Map<Integer, ProcessThread> threads = new HashMap<>();
     private final Map<ProcessThread, Deadline> deadlines = new HashMap<>();
-    private final Rush highRate = new Rush();
+    private final HighRateDetector highRate = new HighRateDetector();
     private final AtomicInteger busy = new AtomicInteger();
     private int sinceYield;
     private boolean watching;

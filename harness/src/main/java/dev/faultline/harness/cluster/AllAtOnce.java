@@ -1,6 +1,6 @@
 package dev.faultline.harness.cluster;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -41,7 +41,7 @@ public final class AllAtOnce {
         for (T item : items) {
             FutureTask<R> task = new FutureTask<>(() -> action.apply(item));
             tasks.add(task);
-            Daemons.start("faultline-" + item, task);
+            DaemonThreads.start("faultline-" + item, task);
         }
         List<R> results = new ArrayList<>();
         @Nullable RuntimeException failure = null;

@@ -3,7 +3,7 @@ package dev.faultline.harness.fault;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.Topology.Group;
 import dev.faultline.harness.cluster.Topology.Member;
-import dev.faultline.harness.fault.Selection.Part;
+import dev.faultline.harness.fault.TargetSelection.Part;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.harness.time.Seed;
@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class Aim {
     private final String word;
     private final Topology topology;
-    private final Selection target;
+    private final TargetSelection target;
 
     /** Where the links begin; null if the aim is nodes. */
-    private final @Nullable Selection source;
+    private final @Nullable TargetSelection source;
 
-    private Aim(String word, Topology topology, Selection target, @Nullable Selection source) {
+    private Aim(String word, Topology topology, TargetSelection target, @Nullable TargetSelection source) {
         this.word = word;
         this.topology = topology;
         this.target = target;
@@ -48,11 +48,11 @@ public final class Aim {
             return aims.isEmpty() ? inEachGroup(Target.ONE, topology) : aims;
         }
         String[] ends = word.split("/|->", 2);
-        if (ends.length == 1 || Selection.of(word, topology).isPresent()) {
+        if (ends.length == 1 || TargetSelection.of(word, topology).isPresent()) {
             return List.of(new Aim(word, topology, selection(option, word, topology, nodes), null));
         }
-        Selection source = selection(option, ends[0], topology, nodes);
-        Selection target = selection(option, ends[1], topology, nodes);
+        TargetSelection source = selection(option, ends[0], topology, nodes);
+        TargetSelection target = selection(option, ends[1], topology, nodes);
         if (source.pool().equals(target.pool())
                 && (source.pool().size() == 1 || (source.part() == Part.LEADER && target.part() == Part.LEADER))) {
             throw new IllegalArgumentException(option + ": \"" + word + "\" is not a link between two nodes");
@@ -66,10 +66,10 @@ public final class Aim {
         Stream.of(Target.values()).forEach(target -> aims.addAll(inEachGroup(target, topology)));
         topology.groups().stream()
                 .filter(group -> kind.actsOnLinks()
-                        && Traffic.replicates(group)
+                        && NodeCallGraph.replicates(group)
                         && topology.groups().size() > 1)
                 .forEach(group -> aims.add(known("group:" + group.name(), topology)));
-        List<String> zones = Selection.zones(topology);
+        List<String> zones = TargetSelection.zones(topology);
         zones.stream().filter(zone -> zones.size() > 1).forEach(zone -> aims.add(known(zone, topology)));
         return aims.stream().distinct().toList();
     }
@@ -86,7 +86,7 @@ public final class Aim {
             };
             if (exists) {
                 Target part = target == Target.MINORITY && target.size(size) == 1 ? Target.ONE : target;
-                Selection members = new Selection(group.nodes(), Part.valueOf(part.name()));
+                TargetSelection members = new TargetSelection(group.nodes(), Part.valueOf(part.name()));
                 aims.add(new Aim(group.name() + ":" + part.word(), topology, members, null));
             }
         }
@@ -94,7 +94,7 @@ public final class Aim {
     }
 
     private static Aim known(String name, Topology topology) {
-        return new Aim(name, topology, Selection.of(name, topology).orElseThrow(), null);
+        return new Aim(name, topology, TargetSelection.of(name, topology).orElseThrow(), null);
     }
 
     private static Optional<Target> plain(String word) {
@@ -103,20 +103,23 @@ public final class Aim {
                 .findFirst();
     }
 
-    private static Selection selection(String option, String name, Topology topology, List<String> nodes) {
-        Selection selection = plain(name)
-                .map(target -> new Selection(nodes, Part.valueOf(target.name())))
-                .or(() -> Optional.of(new Selection(List.of(name), Part.ALL)).filter(any -> nodes.contains(name)))
-                .or(() -> Selection.of(name, topology).filter(found -> found.part() != Part.OTHERS))
+    private static TargetSelection selection(String option, String name, Topology topology, List<String> nodes) {
+        TargetSelection selection = plain(name)
+                .map(target -> new TargetSelection(nodes, Part.valueOf(target.name())))
+                .or(() -> Optional.of(new TargetSelection(List.of(name), Part.ALL))
+                        .filter(any -> nodes.contains(name)))
+                .or(() -> TargetSelection.of(name, topology).filter(found -> found.part() != Part.OTHERS))
                 .orElseThrow(() -> Words.unknown(option, "target", name, allowed(topology)));
         if (plain(name).isEmpty() && selection.lacksLeader(topology)) {
-            throw new IllegalArgumentException(option + ": " + Selection.withoutLeader(name));
+            throw new IllegalArgumentException(option + ": " + TargetSelection.withoutLeader(name));
         }
         return selection;
     }
 
     private static List<String> allowed(Topology topology) {
-        return Stream.concat(Stream.of(Target.values()).map(Target::word).sorted(), Selection.listed(topology).stream())
+        return Stream.concat(
+                        Stream.of(Target.values()).map(Target::word).sorted(),
+                        TargetSelection.listed(topology).stream())
                 .toList();
     }
 
@@ -179,7 +182,7 @@ public final class Aim {
             return Optional.empty();
         }
         List<String> nodes = topology.members().stream().map(Member::node).toList();
-        Traffic traffic = new Traffic(topology, nodes);
+        NodeCallGraph traffic = new NodeCallGraph(topology, nodes);
         return preferred.stream()
                 .filter(node -> topology.groupOf(node).flatMap(kind::obstacleIn).isEmpty())
                 .map(node -> kind.draw(shape, traffic.around(new TreeSet<>(List.of(node)), false), dice))
@@ -192,7 +195,7 @@ public final class Aim {
     Fault draw(FaultKind kind, String shape, List<String> nodes, List<String> leaders, Dice dice) {
         boolean whole = target.part() == Part.UNSPECIFIED && kind.actsOnLinks();
         SortedSet<String> targets = pick(target, whole, nodes, leaders, dice);
-        Traffic traffic = new Traffic(topology, nodes);
+        NodeCallGraph traffic = new NodeCallGraph(topology, nodes);
         if (source != null) {
             SortedSet<String> sources = pick(source, true, nodes, leaders, dice);
             if (sources.size() == 1 && sources.equals(targets)) {
@@ -211,7 +214,7 @@ public final class Aim {
 
     /** @param whole whether a name without a part means all of its nodes, rather than one */
     private static SortedSet<String> pick(
-            Selection selection, boolean whole, List<String> nodes, List<String> leaders, Dice dice) {
+            TargetSelection selection, boolean whole, List<String> nodes, List<String> leaders, Dice dice) {
         List<String> present = selection.pool().stream().filter(nodes::contains).toList();
         if (present.isEmpty()) {
             throw new IllegalStateException("the cluster no longer has " + String.join(" ", selection.pool()));

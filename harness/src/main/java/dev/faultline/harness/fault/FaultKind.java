@@ -41,7 +41,7 @@ public interface FaultKind {
 
     /** A copy of this kind whose random faults last for another duration. */
     default FaultKind holding(Duration time) {
-        return new Adjusted(this, shapes(), time);
+        return new CustomizedKind(this, shapes(), time);
     }
 
     /** Further shapes that {@link #draw} accepts. They are injected only when named, as in {@code disk:flip}. */
@@ -51,7 +51,7 @@ public interface FaultKind {
 
     /** A copy of this kind whose random faults all have this shape, one of {@link #shapes} or {@link #shapesOnRequest}. */
     default FaultKind inShape(String shape) {
-        return new Adjusted(this, List.of(List.of(shape)), hold());
+        return new CustomizedKind(this, List.of(List.of(shape)), hold());
     }
 
     /**
@@ -68,7 +68,7 @@ public interface FaultKind {
      */
     default FaultKind onClients() {
         List<String> named = shapesOnRequest().containsAll(clientShapes()) ? List.of() : shapesOnRequest();
-        return new Adjusted(
+        return new CustomizedKind(
                 this,
                 clientShapes().stream()
                         .filter(shape -> !named.contains(shape))
@@ -89,7 +89,7 @@ public interface FaultKind {
 
     /** A copy of this kind whose random faults have these targets. */
     default FaultKind aimedAt(List<Aim> aims) {
-        return new Adjusted(this, shapes(), hold(), aims);
+        return new CustomizedKind(this, shapes(), hold(), aims);
     }
 
     /**

@@ -123,7 +123,7 @@ public record FaultPlan(
      */
     public static FaultPlan mixOf(
             List<Share> shares, List<Target> targets, Duration gap, Duration time, Seed seed, int overlap) {
-        return new Grouping(new Mix(shares, targets, seed), overlap, seed).plan(gap, time);
+        return new OverlapGrouping(new RandomFaultMix(shares, targets, seed), overlap, seed).plan(gap, time);
     }
 
     /** The most random faults that are planned to be active at once; 1 if none overlap. */

@@ -340,7 +340,7 @@ public final class Fields {
     private boolean isOthers(String name) {
         return name.equals(OTHERS)
                 || roles.selection(name)
-                        .filter(found -> found.part() == Selection.Part.OTHERS)
+                        .filter(found -> found.part() == TargetSelection.Part.OTHERS)
                         .isPresent();
     }
 
@@ -353,13 +353,13 @@ public final class Fields {
                 ? nodes
                 : roles.selection(name)
                         .filter(found -> !found.part().needsLeader())
-                        .map(Selection::first)
+                        .map(TargetSelection::first)
                         .orElse(List.of());
     }
 
     /** The names of nodes, services, groups and zones, for a message. */
     private List<String> places() {
-        return Stream.concat(nodes.stream(), Selection.listed(topology()).stream())
+        return Stream.concat(nodes.stream(), TargetSelection.listed(topology()).stream())
                 .toList();
     }
 
@@ -371,7 +371,7 @@ public final class Fields {
             throw error(at, where, "no node \"" + name + "\" (" + allowed + ")");
         }
         if (roles.selection(name).filter(found -> found.lacksLeader(topology())).isPresent()) {
-            throw error(at, where, Selection.withoutLeader(name));
+            throw error(at, where, TargetSelection.withoutLeader(name));
         }
     }
 

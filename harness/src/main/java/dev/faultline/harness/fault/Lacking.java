@@ -45,7 +45,7 @@ public record Lacking(Map<String, String> reasons) {
                 left.add(had);
             }
         }
-        return left.equals(kind.shapes()) ? kind : new Adjusted(kind, left, kind.hold());
+        return left.equals(kind.shapes()) ? kind : new CustomizedKind(kind, left, kind.hold());
     }
 
     /** What a mix of these kinds omits, one line for each reason. */

@@ -1,7 +1,7 @@
 package dev.faultline.harness.fault;
 
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.fault.Selection.Part;
+import dev.faultline.harness.fault.TargetSelection.Part;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -64,7 +64,7 @@ public record NodeRoles(
 
     /** The same roles in a system with this topology, where the plain {@code leader} is that of the first group that has one. */
     public NodeRoles among(Topology services, List<String> known) {
-        String first = new Selection(ledNodes(services), Part.LEADER).leader(known);
+        String first = new TargetSelection(ledNodes(services), Part.LEADER).leader(known);
         return new NodeRoles(nodes, first, logger, targets, faulty, services, known);
     }
 
@@ -72,20 +72,20 @@ public record NodeRoles(
         return services.leadingGroup().map(Topology.Group::nodes).orElse(nodes);
     }
 
-    private Optional<Selection> selection(String name) {
+    private Optional<TargetSelection> selection(String name) {
         return switch (name) {
-            case LEADER -> Optional.of(new Selection(ledNodes(topology), Part.LEADER));
-            case FOLLOWER -> Optional.of(new Selection(ledNodes(topology), Part.FOLLOWER));
-            case ALL -> Optional.of(new Selection(nodes, Part.ALL));
+            case LEADER -> Optional.of(new TargetSelection(ledNodes(topology), Part.LEADER));
+            case FOLLOWER -> Optional.of(new TargetSelection(ledNodes(topology), Part.FOLLOWER));
+            case ALL -> Optional.of(new TargetSelection(nodes, Part.ALL));
             default -> nodes.contains(name) ? Optional.empty() : named(name, topology);
         };
     }
 
     /** The service, group or zone of that name, unless a role has the name. */
-    private static Optional<Selection> named(String name, Topology topology) {
+    private static Optional<TargetSelection> named(String name, Topology topology) {
         return List.of(LEADER, FOLLOWER, LOGGER).contains(name) || faultNumber(name) > 0
                 ? Optional.empty()
-                : Selection.of(name, topology);
+                : TargetSelection.of(name, topology);
     }
 
     /** Whether the name stands for this node. Here every member but the leader is a follower. */
@@ -95,7 +95,7 @@ public record NodeRoles(
                 .orElseGet(() -> name.equals(node) || targetsOf(name).contains(node));
     }
 
-    private boolean includes(Selection selection, String node) {
+    private boolean includes(TargetSelection selection, String node) {
         String leading = selection.leader(leaders);
         return switch (selection.part()) {
             case LEADER -> node.equals(leading);
@@ -134,7 +134,7 @@ public record NodeRoles(
         return found;
     }
 
-    private List<String> follower(Selection group, Collection<String> others) {
+    private List<String> follower(TargetSelection group, Collection<String> others) {
         return group.pool().stream()
                 .filter(node -> group.leader(leaders) == null ? isSpared(node) : includes(group, node))
                 .filter(node -> others.stream().noneMatch(other -> isNamedBy(other, node, group)))
@@ -147,7 +147,7 @@ public record NodeRoles(
         return !faulty.isEmpty() && !faulty.contains(node);
     }
 
-    private boolean isNamedBy(String name, String node, Selection group) {
+    private boolean isNamedBy(String name, String node, TargetSelection group) {
         boolean coversGroup = selection(name)
                 .filter(other -> other.part() == Part.FOLLOWER || other.first().containsAll(group.pool()))
                 .isPresent();
@@ -184,7 +184,7 @@ public record NodeRoles(
         }
 
         /** What a name selects that is neither a node nor a plain role. */
-        Optional<Selection> selection(String name) {
+        Optional<TargetSelection> selection(String name) {
             return named(name, topology);
         }
 

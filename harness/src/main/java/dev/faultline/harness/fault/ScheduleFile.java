@@ -247,7 +247,8 @@ public final class ScheduleFile {
         if (logged && system.logs().isEmpty()) {
             throw fields.wrong("on", system.name() + " has no log");
         }
-        Fault fault = AimedFault.read(form, fields, NodeRoles.names(number, logged, fields.topology()), earlier, nodes);
+        Fault fault = RoleTargetedFault.read(
+                form, fields, NodeRoles.names(number, logged, fields.topology()), earlier, nodes);
         requireFit(fields, fault, kinds);
         boolean trap = fault.kind().equals("disk") && fault.shape().startsWith(Trigger.FileCall.SHAPE_PREFIX);
         if (trap != trigger.flatMap(Trigger::fileCall).isPresent()) {
@@ -276,7 +277,7 @@ public final class ScheduleFile {
 
     private static void requireFit(Fields fields, Fault fault, List<FaultKind> kinds) {
         // The nodes of a role are only examples until the fault starts.
-        List<String> known = fault instanceof AimedFault ? List.of() : List.copyOf(fault.targets());
+        List<String> known = fault instanceof RoleTargetedFault ? List.of() : List.copyOf(fault.targets());
         for (FaultKind kind : kinds) {
             for (String node : kind.name().equals(fault.kind()) ? known : List.<String>of()) {
                 fields.topology().groupOf(node).flatMap(kind::obstacleIn).ifPresent(obstacle -> {

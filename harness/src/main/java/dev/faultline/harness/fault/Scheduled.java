@@ -59,17 +59,19 @@ public record Scheduled(int number, Fault fault, Duration at, Duration hold, Opt
      * @throws IllegalArgumentException if a role that it names has no node, or its nodes do not fit together
      */
     public Fault resolve(NodeRoles roles) {
-        return fault instanceof AimedFault aimed ? aimed.resolve(roles) : fault;
+        return fault instanceof RoleTargetedFault aimed ? aimed.resolve(roles) : fault;
     }
 
     /** Whether its nodes depend on a leader that is not known. */
     public boolean lacksLeader(NodeRoles roles) {
-        return fault instanceof AimedFault aimed && aimed.roles().stream().anyMatch(roles::lacksLeader);
+        return fault instanceof RoleTargetedFault aimed
+                && aimed.roles().stream().anyMatch(roles::lacksLeader);
     }
 
     /** Whether its nodes or its trigger depend on which node leads. */
     public boolean needsLeader() {
         return trigger.filter(Trigger::needsLeader).isPresent()
-                || (fault instanceof AimedFault aimed && aimed.roles().stream().anyMatch(NodeRoles::needsLeader));
+                || (fault instanceof RoleTargetedFault aimed
+                        && aimed.roles().stream().anyMatch(NodeRoles::needsLeader));
     }
 }

@@ -50,7 +50,7 @@ public record Share(FaultKind kind, int weight, int most, List<FaultKind> during
             throw new IllegalArgumentException(
                     "this " + kind.noun() + " needs " + Claim.CLUSTER.resource() + " and overlaps no other fault");
         }
-        return new Adjusted(kind, shapes, kind.hold());
+        return new CustomizedKind(kind, shapes, kind.hold());
     }
 
     /** {@code kind}, followed by {@code during}. */

@@ -1,7 +1,7 @@
 package dev.faultline.harness.fault;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.internal.RestartPolicies;
+import dev.faultline.harness.cluster.internal.HasRestartPolicies;
 import dev.faultline.harness.internal.legacy.OldRecords;
 import dev.faultline.harness.store.FaultsRecord.Crash;
 import dev.faultline.harness.system.SystemUnderTest.Process;
@@ -29,10 +29,10 @@ public final class Watch {
     /** Stands for the process that a restart policy has yet to start, so that the next check looks for it. */
     private static final Process PENDING = new Process(0, 0);
 
-    private record Sight(Optional<Process> process, String fingerprint) {}
+    private record NodeSnapshot(Optional<Process> process, String fingerprint) {}
 
     private final Field field;
-    private final Map<String, Sight> expected = new ConcurrentHashMap<>();
+    private final Map<String, NodeSnapshot> expected = new ConcurrentHashMap<>();
     private final List<String> incidents = new ArrayList<>();
     private final List<Crash> crashes = new CopyOnWriteArrayList<>();
     private volatile Predicate<String> excused = node -> false;
@@ -70,7 +70,7 @@ public final class Watch {
         Optional<Process> process = field.system()
                 .process(node)
                 .or(() -> excused.test(node.name()) ? Optional.of(PENDING) : Optional.empty());
-        expected.computeIfPresent(node.name(), (name, state) -> new Sight(process, state.fingerprint()));
+        expected.computeIfPresent(node.name(), (name, state) -> new NodeSnapshot(process, state.fingerprint()));
         return process.isPresent()
                 ? Optional.empty()
                 : Optional.of(crash(node, fault, field.system().name() + " on " + node + NOT_RUNNING + when));
@@ -83,7 +83,7 @@ public final class Watch {
                         field.cluster().nodes(),
                         node -> expected.computeIfPresent(
                                 node.name(),
-                                (name, state) -> new Sight(
+                                (name, state) -> new NodeSnapshot(
                                         state.process(), field.cluster().fingerprint(name))));
     }
 
@@ -109,9 +109,9 @@ public final class Watch {
                     boolean down = expectedDown.contains(node.name());
                     Optional<Process> process =
                             down ? Optional.empty() : field.system().process(node);
-                    Sight known = expected.get(node.name());
+                    NodeSnapshot known = expected.get(node.name());
                     String network = withNetwork || known == null ? fingerprint(node) : known.fingerprint();
-                    return compare(node, new Sight(process, network), when, fault, down);
+                    return compare(node, new NodeSnapshot(process, network), when, fault, down);
                 })
                 .forEach(incidents::addAll);
     }
@@ -140,8 +140,8 @@ public final class Watch {
         return OldRecords.crashedNode(incident).isPresent();
     }
 
-    private Sight observe(Node node) {
-        return new Sight(field.system().process(node), fingerprint(node));
+    private NodeSnapshot observe(Node node) {
+        return new NodeSnapshot(field.system().process(node), fingerprint(node));
     }
 
     private String fingerprint(Node node) {
@@ -149,13 +149,14 @@ public final class Watch {
     }
 
     private String exitCode(Node node) {
-        OptionalInt code =
-                field.cluster() instanceof RestartPolicies containers ? containers.exitCode(node) : OptionalInt.empty();
+        OptionalInt code = field.cluster() instanceof HasRestartPolicies containers
+                ? containers.exitCode(node)
+                : OptionalInt.empty();
         return code.isPresent() ? "with code " + code.getAsInt() + " " : "";
     }
 
-    private List<String> compare(Node node, Sight now, String when, @Nullable String fault, boolean down) {
-        Sight before = expected.put(node.name(), now);
+    private List<String> compare(Node node, NodeSnapshot now, String when, @Nullable String fault, boolean down) {
+        NodeSnapshot before = expected.put(node.name(), now);
         List<String> found = new ArrayList<>();
         String system = field.system().name();
         // An earlier exit has already been reported, and the harness's restart after it is not an incident.
@@ -164,7 +165,8 @@ public final class Watch {
                 && before.process().isPresent()
                 && !before.process().equals(now.process())) {
             if (excused.test(node.name())) {
-                expected.put(node.name(), new Sight(Optional.of(now.process().orElse(PENDING)), now.fingerprint()));
+                expected.put(
+                        node.name(), new NodeSnapshot(Optional.of(now.process().orElse(PENDING)), now.fingerprint()));
             } else {
                 found.add(crash(
                         node,

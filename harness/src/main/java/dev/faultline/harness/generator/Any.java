@@ -4,11 +4,11 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 
 /**
- * Chooses at random among the generators that have an operation ready. Unlike {@link Together}, it polls all of them on
+ * Chooses at random among the generators that have an operation ready. Unlike {@link Concurrent}, it polls all of them on
  * every call. A sleep in a branch therefore starts at the first call, not when that branch is first chosen, and the
  * share of a branch that waits or has ended is divided evenly among the others.
  */
-record Any(Branches branches, long count) implements Generator {
+record Any(ConcurrentBranches branches, long count) implements Generator {
 
     @Override
     public Next next(Context context) {

@@ -29,11 +29,18 @@ public final class Context {
     /** The value of a {@link Seed}, unwrapped to save an allocation in each of an operation's 30 or so contexts. */
     private final long seed;
 
-    private final Memory memory;
+    private final ScopeState memory;
     private final RunLog log;
 
     private Context(
-            long now, Threads all, Threads free, int clients, long[] processes, long seed, Memory memory, RunLog log) {
+            long now,
+            Threads all,
+            Threads free,
+            int clients,
+            long[] processes,
+            long seed,
+            ScopeState memory,
+            RunLog log) {
         this.now = now;
         this.all = all;
         this.free = free;
@@ -58,7 +65,7 @@ public final class Context {
         for (int i = 0; i <= clients; i++) {
             processes[i] = i - 1L;
         }
-        return new Context(0, all, all, clients, processes, seed.value(), Memory.EMPTY, new RunLog());
+        return new Context(0, all, all, clients, processes, seed.value(), ScopeState.EMPTY, new RunLog());
     }
 
     /** Nanoseconds on the run's clock. */
@@ -142,7 +149,7 @@ public final class Context {
                 now, all, free.with(thread), clients, carried, seed, memory.completed(invocation, completion), log);
     }
 
-    Context remembering(Memory scope) {
+    Context remembering(ScopeState scope) {
         return new Context(now, all, free, clients, processes, seed, scope, log);
     }
 
@@ -151,7 +158,7 @@ public final class Context {
         log.logOnce(new Seed(seed), now, line);
     }
 
-    Memory memory() {
+    ScopeState memory() {
         return memory;
     }
 }

@@ -55,12 +55,12 @@ public interface Generator {
      * }</pre>
      */
     default Generator stagger(Rate rate) {
-        return Profiled.of(rate, true, this);
+        return VariableRate.of(rate, true, this);
     }
 
     /** Like {@link #stagger(Rate)}, but catches up on operations that are late by less than {@code slack}. */
     default Generator stagger(Rate rate, Duration slack) {
-        return new Profiled(rate, Generators.nanos("slack", slack), true, 0, Profiled.UNSTARTED, 0, this);
+        return new VariableRate(rate, Generators.nanos("slack", slack), true, 0, VariableRate.UNSTARTED, 0, this);
     }
 
     /**
@@ -74,7 +74,7 @@ public interface Generator {
      * }</pre>
      */
     default Generator delay(Rate rate) {
-        return Profiled.of(rate, false, this);
+        return VariableRate.of(rate, false, this);
     }
 
     /** Applies {@link Generators#limit} to this generator. */

@@ -130,7 +130,7 @@ public final class Generators {
      * @throws IllegalArgumentException when {@code operations} is negative
      */
     public static Generator repeat(long operations, Generator generator) {
-        return new Again(operations, 0, generator);
+        return new RepeatSameOperation(operations, 0, generator);
     }
 
     /**
@@ -299,7 +299,7 @@ public final class Generators {
      * }</pre>
      */
     public static Generator together(Generator... generators) {
-        return new Together(new Branches(List.of(generators)), 0);
+        return new Concurrent(new ConcurrentBranches(List.of(generators)), 0);
     }
 
     /**
@@ -312,7 +312,7 @@ public final class Generators {
      * }</pre>
      */
     public static Generator accompanied(Generator leading, Generator other) {
-        return new Accompanied(leading, other);
+        return new WithBackground(leading, other);
     }
 
     /**
@@ -327,7 +327,7 @@ public final class Generators {
      * }</pre>
      */
     public static Generator any(Generator... generators) {
-        return new Any(new Branches(List.of(generators)), 0);
+        return new Any(new ConcurrentBranches(List.of(generators)), 0);
     }
 
     /**
@@ -340,7 +340,7 @@ public final class Generators {
      * }</pre>
      */
     public static Generator eachThread(Generator generator) {
-        return Split.eachThread(generator);
+        return SplitThreads.eachThread(generator);
     }
 
     /**
@@ -387,7 +387,7 @@ public final class Generators {
         if (threads < 0) {
             throw new IllegalArgumentException("reserve must be 0 threads or more, not " + threads);
         }
-        return Split.roles("reserve", List.of(new Role(threads, first), Role.others(others)));
+        return SplitThreads.roles("reserve", List.of(new Role(threads, first), Role.others(others)));
     }
 
     /**
@@ -410,7 +410,7 @@ public final class Generators {
                         "others must be the last of " + roles.length + " roles, not number " + (i + 1));
             }
         }
-        return Split.roles("roles", List.of(roles));
+        return SplitThreads.roles("roles", List.of(roles));
     }
 
     /**
@@ -424,7 +424,7 @@ public final class Generators {
      * }</pre>
      */
     public static Generator log(String line) {
-        return new Line(line);
+        return new LogMessage(line);
     }
 
     /**
@@ -484,7 +484,7 @@ public final class Generators {
         if (groupSize <= 0) {
             throw new IllegalArgumentException("groupSize must be 1 or more, not " + groupSize);
         }
-        return Keys.inGroups(groupSize, source);
+        return SequentialKeys.inGroups(groupSize, source);
     }
 
     static long nanos(String name, Duration duration) {

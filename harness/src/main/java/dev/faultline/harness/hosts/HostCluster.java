@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 final class HostCluster implements Cluster {
     private final List<Host> hosts;
     private final List<Node> nodes;
-    private final Renewal renewal;
+    private final LeaseRenewal renewal;
     private final ProxiedNetwork network;
 
-    private HostCluster(List<Host> hosts, List<Node> nodes, Renewal renewal, ProxiedNetwork network) {
+    private HostCluster(List<Host> hosts, List<Node> nodes, LeaseRenewal renewal, ProxiedNetwork network) {
         this.hosts = hosts;
         this.nodes = nodes;
         this.renewal = renewal;
@@ -32,8 +32,8 @@ final class HostCluster implements Cluster {
 
     /** Takes over the hosts. If that fails, it restores all of them. */
     static HostCluster on(List<Host> hosts, HostTools tools, Map<String, String> service, Ports ports, Clock clock) {
-        Meeting check = new Meeting(hosts, ports, clock);
-        Renewal renewal = new Renewal();
+        ConnectivityCheck check = new ConnectivityCheck(hosts, ports, clock);
+        LeaseRenewal renewal = new LeaseRenewal();
         try {
             AllAtOnce.each(hosts, Host::claim);
             renewal.begin(hosts);
@@ -92,7 +92,7 @@ final class HostCluster implements Cluster {
 
     @Override
     public Resources resources() {
-        return new Unlimited();
+        return new NoResourceLimits();
     }
 
     @Override

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** Runs a system's {@link BackupCommands}. */
-record CommandBackups(BackupCommands commands, ImageSystem system, Layout layout) {
+record CommandBackups(BackupCommands commands, ImageSystem system, NodeLayout layout) {
     /** @throws IllegalArgumentException in one line if {@code from} or {@code to} selects no node */
-    static void requireKnownNames(BackupCommands commands, Layout layout) {
+    static void requireKnownNames(BackupCommands commands, NodeLayout layout) {
         Topology topology = layout.topology(layout.first());
         List<String> known = layout.first().stream()
                 .flatMap(node -> namesOf(node, topology))
@@ -51,7 +51,7 @@ record CommandBackups(BackupCommands commands, ImageSystem system, Layout layout
         if (commands.current() && !source.equals(one(commands.from(), cluster))) {
             throw new IllegalStateException(source + " lost its leadership during the backup");
         }
-        return new Taken(source, this);
+        return new TakenBackup(source, this);
     }
 
     private List<Node> all(String name, Cluster cluster) {
@@ -98,7 +98,7 @@ record CommandBackups(BackupCommands commands, ImageSystem system, Layout layout
         }
     }
 
-    private record Taken(Node source, CommandBackups backups) implements Backup {
+    private record TakenBackup(Node source, CommandBackups backups) implements Backup {
         @Override
         public boolean isCurrent() {
             return backups.commands().current();

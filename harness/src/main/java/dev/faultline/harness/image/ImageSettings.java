@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 record ImageSettings(
         String name,
-        Layout layout,
+        NodeLayout layout,
         boolean processOne,
         NodeRange nodes,
         List<Option> options,

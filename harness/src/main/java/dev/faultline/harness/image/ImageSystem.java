@@ -11,7 +11,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.GuestCheck;
 import dev.faultline.harness.cluster.docker.Guests;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.Action;
@@ -62,7 +62,7 @@ final class ImageSystem
     private static final Duration LEADER_POLL = Duration.ofSeconds(1);
 
     private final ImageSettings settings;
-    private final Layout layout;
+    private final NodeLayout layout;
 
     /** The clusters whose one-time set-up is complete. */
     private final Set<Cluster> prepared = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -250,7 +250,7 @@ final class ImageSystem
         if (hosts.get(node) instanceof ManagedProcesses managed) {
             return managed.process(node);
         }
-        if (hosts.get(node) instanceof ProcessNamespaces namespaces) {
+        if (hosts.get(node) instanceof HasPidNamespaces namespaces) {
             namespaces.awaitStart(node);
         }
         return GuestProcesses.first(node);

@@ -29,7 +29,7 @@ final class SystemBuilder {
     final Map<Class<?>, Object> clients = new LinkedHashMap<>();
     final Map<String, Action> actions = new LinkedHashMap<>();
     final List<Option> clientOptions = new ArrayList<>();
-    final Groups groups = new Groups();
+    final NodeLayoutBuilder groups = new NodeLayoutBuilder();
     List<Option> options = List.of();
     boolean processOne;
     Optional<Once> once = Optional.empty();
@@ -46,7 +46,7 @@ final class SystemBuilder {
 
     /** @param common the settings of the nodes that are in no group, under the system's name */
     SystemUnderTest build(GroupSettings common, NodeRange nodes, Supplier<List<String>> images, Duration waitTimeout) {
-        Layout layout = groups.layout(common, nodes.preset());
+        NodeLayout layout = groups.layout(common, nodes.preset());
         List<Class<?>> capabilities = capabilities(layout);
         backup.ifPresent(commands -> CommandBackups.requireKnownNames(commands, layout));
         ImageSystem system = new ImageSystem(new ImageSettings(
@@ -72,7 +72,7 @@ final class SystemBuilder {
         return CapabilityProxy.of(system, clients, capabilities);
     }
 
-    private List<Class<?>> capabilities(Layout layout) {
+    private List<Class<?>> capabilities(NodeLayout layout) {
         List<Class<?>> capabilities = new ArrayList<>(
                 List.of(KeepsLog.class, Killable.class, Stoppable.class, Pausable.class, HasClock.class));
         if (layout.all().stream().anyMatch(group -> group.data().isPresent())) {

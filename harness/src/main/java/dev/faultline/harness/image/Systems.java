@@ -95,7 +95,7 @@ public final class Systems {
 
     /** Like {@link #of(Supplier)}, with settings that differ between nodes. */
     public static <C extends GenericContainer<?>> Systems of(Supplier<C> container, PerNode<C> perNode) {
-        ContainerGuests<C> guests = new ContainerGuests<>(container, perNode);
+        TestcontainersGuests<C> guests = new TestcontainersGuests<>(container, perNode);
         Systems systems =
                 of(nameOf(guests.image()), guests::on).ports(guests.ports()).check(guests.check());
         systems.waitTimeout = guests.startupTimeout();
@@ -295,7 +295,8 @@ public final class Systems {
                     "group: " + group + " can have an image, ports, check, data, leader, quorum,"
                             + " hosts and calls; give the other settings to the whole system");
         }
-        IntUnaryOperator byDefault = settings.leader == null ? Groups::quorumOfReplicas : Groups::majority;
+        IntUnaryOperator byDefault =
+                settings.leader == null ? NodeLayoutBuilder::quorumOfReplicas : NodeLayoutBuilder::majority;
         wholeSystem().groups.add(settings.asGroup(group, services, byDefault), settings.images);
         waitTimeout = Collections.max(List.of(waitTimeout, settings.waitTimeout));
         return this;
@@ -387,6 +388,6 @@ public final class Systems {
      */
     public SystemUnderTest build() {
         return Objects.requireNonNullElseGet(wholeSystem, SystemBuilder::new)
-                .build(asGroup(name, List.of(), Groups::majority), nodes, images, waitTimeout);
+                .build(asGroup(name, List.of(), NodeLayoutBuilder::majority), nodes, images, waitTimeout);
     }
 }

@@ -20,7 +20,7 @@ import org.testcontainers.containers.wait.strategy.WaitStrategy;
  *
  * @param target the node in question
  */
-record WaitStrategyProbe(NodeTarget target) {
+record WaitStrategyProbe(NodeWaitTarget target) {
     /** Wait strategies measure their timeout in whole seconds. */
     private static final Duration SHORTLY = Duration.ofSeconds(1);
 

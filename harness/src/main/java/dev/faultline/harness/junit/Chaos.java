@@ -40,7 +40,7 @@ public final class Chaos {
     private final TestBuilder test;
     private final Launcher launcher;
     private TestSettings settings = TestSettings.DEFAULTS;
-    private Path results = Settings.results();
+    private Path results = PropertySettings.results();
     private @Nullable Long seed;
 
     /** Performs a run, with what must happen before and after it. A null provider means the system's own. */
@@ -69,7 +69,7 @@ public final class Chaos {
     public static Chaos test(SystemUnderTest system, Workload<?> workload) {
         return new Chaos(system, workload, (chaos, provider) -> {
             ChaosRun run = chaos.execute(provider);
-            return run.test().expect() == null ? run : Runs.asExpected(run);
+            return run.test().expect() == null ? run : SerialRunExecutor.asExpected(run);
         });
     }
 
@@ -92,7 +92,7 @@ public final class Chaos {
     private static Chaos sharing(SharedClient client, Workload<?> workload) {
         return new Chaos(client.system(), workload, (chaos, provider) -> {
                     try (client) {
-                        return Runs.asExpected(chaos.execute(provider));
+                        return SerialRunExecutor.asExpected(chaos.execute(provider));
                     }
                 })
                 .strictAssertions(false);
@@ -127,12 +127,12 @@ public final class Chaos {
 
     /** Operations per second, over all clients. */
     public Chaos rate(double rate) {
-        return set(Setting.RATE, JavaNames.checked(() -> Pacing.constant(rate)));
+        return set(Setting.RATE, OptionNameTranslator.checked(() -> Pacing.constant(rate)));
     }
 
     /** A rate that changes: a ramp such as {@code 50..2000}, or stages such as {@code 50:10s,500:5s,50}. */
     public Chaos rate(String shape) {
-        return set(Setting.RATE, JavaNames.checked(() -> Pacing.parse(shape)));
+        return set(Setting.RATE, OptionNameTranslator.checked(() -> Pacing.parse(shape)));
     }
 
     /** Sends requests on schedule, whatever the replies. {@link #concurrency} limits the requests in flight. */
@@ -214,7 +214,7 @@ public final class Chaos {
     public Chaos maxErrors(int percent) {
         return set(
                 Setting.MAX_ERRORS,
-                JavaNames.checked(() -> TestSettings.DEFAULTS.withText(Setting.MAX_ERRORS, percent + "%"))
+                OptionNameTranslator.checked(() -> TestSettings.DEFAULTS.withText(Setting.MAX_ERRORS, percent + "%"))
                         .get(Setting.MAX_ERRORS));
     }
 
@@ -409,7 +409,7 @@ public final class Chaos {
     }
 
     ChaosRun execute(@Nullable Provider provider) throws InterruptedException {
-        return Runs.resolveAndExecute(system, test, this::resolve, provider, results);
+        return SerialRunExecutor.resolveAndExecute(system, test, this::resolve, provider, results);
     }
 
     TestSettings settings() {
@@ -421,18 +421,18 @@ public final class Chaos {
     }
 
     private <T> Chaos set(Setting<T> setting, T value) {
-        settings = JavaNames.checked(() -> settings.with(setting, value));
+        settings = OptionNameTranslator.checked(() -> settings.with(setting, value));
         return this;
     }
 
     private dev.faultline.harness.run.Test resolve() {
         TestedLibrary.warnOnce();
         long chosen = Optional.ofNullable(seed)
-                .or(() -> Optional.ofNullable(Settings.SEED_OF_METHOD.get()))
-                .or(Settings::seed)
+                .or(() -> Optional.ofNullable(PropertySettings.SEED_OF_METHOD.get()))
+                .or(PropertySettings::seed)
                 .orElseGet(() -> Seed.fresh().value());
-        String again = Caller.again(chosen);
-        return JavaNames.checked(
-                () -> test.settings(Settings.withRate(settings), Path::toString).build(new Seed(chosen), again));
+        String again = CallingMethod.again(chosen);
+        return OptionNameTranslator.checked(() -> test.settings(PropertySettings.withRate(settings), Path::toString)
+                .build(new Seed(chosen), again));
     }
 }

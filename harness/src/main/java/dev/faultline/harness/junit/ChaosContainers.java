@@ -8,14 +8,14 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.Write;
 import dev.faultline.harness.cluster.docker.DockerProvider;
 import dev.faultline.harness.cluster.docker.Images;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.junit.internal.AttachedCluster;
+import dev.faultline.harness.junit.internal.AttachedContainers;
 import dev.faultline.harness.junit.internal.AttachedSystem;
-import dev.faultline.harness.junit.internal.Attachments;
-import dev.faultline.harness.junit.internal.BlockFaults;
 import dev.faultline.harness.junit.internal.ContainerGroups;
 import dev.faultline.harness.junit.internal.LambdaLoad;
 import dev.faultline.harness.junit.internal.LambdaQueue;
+import dev.faultline.harness.junit.internal.ScopedFaults;
 import dev.faultline.harness.junit.internal.SharedClient;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.plugin.internal.Plugins;
@@ -60,9 +60,9 @@ public final class ChaosContainers {
     private static final String UNCOMMITTED =
             "; if the test has an open transaction, as with @Transactional, commit it";
 
-    private final Attachments containers = new Attachments(ChaosContainers::images);
+    private final AttachedContainers containers = new AttachedContainers(ChaosContainers::images);
     private final ContainerGroups groups = new ContainerGroups();
-    private @Nullable BlockFaults blockFaults;
+    private @Nullable ScopedFaults blockFaults;
 
     /** Reads the value of a key, or returns null if it was never written. */
     @FunctionalInterface
@@ -90,7 +90,9 @@ public final class ChaosContainers {
     }
 
     private static Images images() {
-        return ((DockerProvider) Runs.provider(Runs.source("docker"), Optional.of("keeper"), List.of())).images();
+        return ((DockerProvider) SerialRunExecutor.provider(
+                        SerialRunExecutor.source("docker"), Optional.of("keeper"), List.of()))
+                .images();
     }
 
     /**
@@ -141,7 +143,7 @@ public final class ChaosContainers {
      */
     public synchronized InjectedFault inject(String fault, String... fields) {
         if (blockFaults == null || !blockFaults.isAnyActive()) {
-            blockFaults = new BlockFaults(containers.system(groups));
+            blockFaults = new ScopedFaults(containers.system(groups));
         }
         return new InjectedFault(blockFaults.inject(fault, List.of(fields)));
     }
@@ -291,10 +293,11 @@ public final class ChaosContainers {
             System.out.println("warning: without ChaosContainers.leader, the faults for the leader hit any container");
         }
         system.requireLeaders(cluster, group -> true);
-        chaos.lacking(kinds -> AttachedCluster.lacking(Runs.source("docker").lacking(kinds)));
+        chaos.lacking(kinds ->
+                AttachedCluster.lacking(SerialRunExecutor.source("docker").lacking(kinds)));
         // Without Ryuk, Ctrl-C makes Testcontainers remove the containers under this lock. The verdict must come first.
         synchronized (ResourceReaper.instance()) {
-            ChaosRun run = Runs.asExpected(chaos.execute(cluster));
+            ChaosRun run = SerialRunExecutor.asExpected(chaos.execute(cluster));
             cluster.requireHealed();
             return run;
         }
@@ -306,7 +309,7 @@ public final class ChaosContainers {
      */
     private static void requireEmpty(String what, Callable<Boolean> isEmpty) throws InterruptedException {
         FutureTask<Boolean> read = new FutureTask<>(isEmpty);
-        Daemons.create("first-read", read).start();
+        DaemonThreads.create("first-read", read).start();
         try {
             if (!read.get(TO_READ.toSeconds(), TimeUnit.SECONDS)) {
                 throw new IllegalStateException(

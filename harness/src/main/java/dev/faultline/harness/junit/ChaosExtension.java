@@ -36,7 +36,7 @@ final class ChaosExtension
 
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
-        return Suite.isTemplate(context.getRequiredTestMethod());
+        return ChaosMethod.isTemplate(context.getRequiredTestMethod());
     }
 
     @Override
@@ -47,20 +47,21 @@ final class ChaosExtension
     @Override
     public void beforeTestExecution(ExtensionContext context) throws InterruptedException {
         Method method = context.getRequiredTestMethod();
-        if (!Suite.isTemplate(method) && !List.of(method.getParameterTypes()).contains(ChaosRun.class)) {
+        if (!ChaosMethod.isTemplate(method)
+                && !List.of(method.getParameterTypes()).contains(ChaosRun.class)) {
             return; // an ordinary test among the others
         }
-        Cell chosen = context.getStore(OURS).get(Cell.class, Cell.class);
-        Cell cell = chosen != null ? chosen : cells(context).get(0);
-        Suite suite = suite(context);
-        boolean ignoresVerdict = Settings.verdictIgnored() || suite.ignoresVerdict();
+        MatrixCell chosen = context.getStore(OURS).get(MatrixCell.class, MatrixCell.class);
+        MatrixCell cell = chosen != null ? chosen : cells(context).get(0);
+        ChaosMethod suite = suite(context);
+        boolean ignoresVerdict = PropertySettings.verdictIgnored() || suite.ignoresVerdict();
         Test base = suite.resolve(cell); // reports bad settings before the provider is prepared
-        Place place = suite.place();
-        Provider provider = Runs.provider(place, base.options());
+        ProviderChoice place = suite.place();
+        Provider provider = SerialRunExecutor.provider(place, base.options());
         Test test = suite.resolve(cell); // only now are the machine's unsupported faults known for certain
         context.getStore(OURS).put(Test.class, test);
-        Runs.tellLeftOut(place.source(), test);
-        ChaosRun run = Runs.execute(test, provider, Settings.results());
+        SerialRunExecutor.tellLeftOut(place.source(), test);
+        ChaosRun run = SerialRunExecutor.execute(test, provider, PropertySettings.results());
         context.getStore(OURS).put(ChaosRun.class, run);
         context.publishReportEntry(
                 Map.of("seed", Long.toString(run.seed()), "report", run.report().toString()));
@@ -96,7 +97,7 @@ final class ChaosExtension
         Test test = store.get(Test.class, Test.class);
         if (test != null
                 && failure.filter(TestAbortedException.class::isInstance).isEmpty()) {
-            Cell cell = store.get(Cell.class, Cell.class);
+            MatrixCell cell = store.get(MatrixCell.class, MatrixCell.class);
             String name = context.getRequiredTestClass().getName() + "#"
                     + context.getRequiredTestMethod().getName()
                     + (cell == null || cell.settings().isEmpty() ? "" : " [" + cell.matrix() + "]");
@@ -119,7 +120,7 @@ final class ChaosExtension
                 "the run must finish before the test method is called");
     }
 
-    private static List<Cell> cells(ExtensionContext context) {
+    private static List<MatrixCell> cells(ExtensionContext context) {
         try {
             return suite(context).cells();
         } catch (IllegalArgumentException e) {
@@ -127,14 +128,14 @@ final class ChaosExtension
         }
     }
 
-    private static Suite suite(ExtensionContext context) {
+    private static ChaosMethod suite(ExtensionContext context) {
         TestedLibrary.warnOnce();
-        return Suite.of(context.getRequiredTestClass(), context.getRequiredTestMethod())
+        return ChaosMethod.of(context.getRequiredTestClass(), context.getRequiredTestMethod())
                 .orElseThrow(() -> new ExtensionConfigurationException("no @ChaosTest on " + context.getTestClass()));
     }
 
     /** One call of a method under {@link Seeds} or {@link Matrix}. */
-    private record Call(Cell cell) implements TestTemplateInvocationContext, BeforeEachCallback {
+    private record Call(MatrixCell cell) implements TestTemplateInvocationContext, BeforeEachCallback {
 
         @Override
         public String getDisplayName(int invocation) {
@@ -148,7 +149,7 @@ final class ChaosExtension
 
         @Override
         public void beforeEach(ExtensionContext context) {
-            context.getStore(OURS).put(Cell.class, cell);
+            context.getStore(OURS).put(MatrixCell.class, cell);
         }
     }
 }

@@ -76,7 +76,7 @@ public record ChaosRun(TestRecord test, VerdictRecord verdict, FaultsRecord faul
      * {@link #verdict}, this counts as examining the verdict.
      */
     public String explained() {
-        VerdictRecord shown = JavaNames.in(verdict());
+        VerdictRecord shown = OptionNameTranslator.in(verdict());
         StringBuilder text = new StringBuilder(shown.verdict().toUpperCase(Locale.ROOT))
                 .append("  ")
                 .append(shown.sentence());

@@ -68,7 +68,7 @@ public final class ChaosRunAssert extends AbstractAssert<ChaosRunAssert, ChaosRu
                 .filter(found -> found.kind() != VerdictKind.VALID)
                 .forEach(found -> reasons.add(found.checker() + ": " + found.sentence()));
         if (reasons.stream()
-                .flatMap(reason -> ReleasedWording.forms(reason).stream())
+                .flatMap(reason -> LegacyWording.forms(reason).stream())
                 .noneMatch(reason -> reason.contains(text))) {
             throw wrong("expected a reason with \"" + text + "\" in it");
         }

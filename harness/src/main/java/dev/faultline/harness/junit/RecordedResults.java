@@ -25,7 +25,7 @@ final class RecordedResults {
         boolean passed = run.verdict().kind() == VerdictKind.expected(test.expect());
         add(
                 results,
-                Caller.name() + " [" + test.name() + "]",
+                CallingMethod.name() + " [" + test.name() + "]",
                 test,
                 new Ending(
                         verdict,
@@ -51,7 +51,7 @@ final class RecordedResults {
                     + message.strip().lines().findFirst().orElse(""));
         }
         add(
-                Settings.results(),
+                PropertySettings.results(),
                 name,
                 test,
                 new Ending(

@@ -14,13 +14,15 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 final class SeedsExtension implements TestTemplateInvocationContextProvider {
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
-        return Suite.of(context.getRequiredTestClass(), context.getRequiredTestMethod())
+        return ChaosMethod.of(context.getRequiredTestClass(), context.getRequiredTestMethod())
                 .isEmpty();
     }
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        return Suite.seeds(context.getRequiredTestMethod(), () -> Seed.fresh().value()).stream()
+        return ChaosMethod.seeds(
+                        context.getRequiredTestMethod(), () -> Seed.fresh().value())
+                .stream()
                 .map(Call::new);
     }
 
@@ -37,12 +39,12 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public void beforeEach(ExtensionContext context) {
-            Settings.SEED_OF_METHOD.set(seed);
+            PropertySettings.SEED_OF_METHOD.set(seed);
         }
 
         @Override
         public void afterEach(ExtensionContext context) {
-            Settings.SEED_OF_METHOD.remove();
+            PropertySettings.SEED_OF_METHOD.remove();
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.harness.measure;
 
-import dev.faultline.harness.measure.history.ByTime;
 import dev.faultline.harness.measure.history.CallTable;
-import dev.faultline.harness.measure.history.ClientTime;
+import dev.faultline.harness.measure.history.ClientTimeWeights;
+import dev.faultline.harness.measure.history.TimeIndex;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.AvailabilityFigures.LatencySummary;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -18,14 +18,14 @@ final class Availability {
 
     static AvailabilityFigures of(
             CallTable calls,
-            ClientTime time,
+            ClientTimeWeights time,
             Conditions conditions,
-            ByTime<Window> faults,
+            TimeIndex<Window> faults,
             Set<Double> percentiles,
             Set<String> answers) {
         Map<String, Latencies> parts = new TreeMap<>();
-        Map<String, Waits> waits = new TreeMap<>();
-        long interval = Waits.interval(calls, time);
+        Map<String, OutageWeightedLatency> waits = new TreeMap<>();
+        long interval = OutageWeightedLatency.interval(calls, time);
         Map<String, Uptime> levels = new TreeMap<>();
         time.load().forEach(call -> {
             boolean inside = faults.during(calls.invokedAt(call), calls.completedAt(call))
@@ -37,7 +37,8 @@ final class Availability {
                 inside ? MetricsRecord.INSIDE_FAULTS : MetricsRecord.OUTSIDE_FAULTS
             }) {
                 parts.computeIfAbsent(part, any -> new Latencies()).add(time.waited(call), time.weight(call) + 1);
-                waits.computeIfAbsent(part, any -> new Waits(calls, time, interval, conditions.isOpenLoop()))
+                waits.computeIfAbsent(
+                                part, any -> new OutageWeightedLatency(calls, time, interval, conditions.isOpenLoop()))
                         .add(call);
             }
             String level = conditions.level().apply(calls.operation(call));

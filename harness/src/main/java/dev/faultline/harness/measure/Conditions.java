@@ -2,7 +2,7 @@ package dev.faultline.harness.measure;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.generator.Rate;
-import dev.faultline.harness.measure.internal.Offer;
+import dev.faultline.harness.measure.internal.OfferedLoad;
 import dev.faultline.harness.store.internal.DroppedRequest;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ public record Conditions(
         Function<Operation, @Nullable String> level,
         double loadPerProcessor,
         boolean routed,
-        @Nullable Offer offer) {
+        @Nullable OfferedLoad offer) {
     /** For a history that comes without its test. */
     public static final Conditions UNKNOWN =
             new Conditions(0, 0, 0, Long.MAX_VALUE, Duration.ofSeconds(1), operation -> null, 0);
@@ -52,7 +52,7 @@ public record Conditions(
     }
 
     /** The same run with this offer of load. */
-    public Conditions with(@Nullable Offer offered) {
+    public Conditions with(@Nullable OfferedLoad offered) {
         return new Conditions(clients, rate, from, limit, slowAfter, level, loadPerProcessor, routed, offered);
     }
 

@@ -1,11 +1,11 @@
 package dev.faultline.harness.measure;
 
-import dev.faultline.harness.measure.history.ByTime;
+import dev.faultline.harness.measure.history.TimeIndex;
 import dev.faultline.harness.store.ElectionFigures;
 import dev.faultline.harness.store.ElectionFigures.OfFault;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.NodeEvent;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Elections {
     private final List<NodeEvent> events;
-    private final ByTime<NodeEvent> byTime;
+    private final TimeIndex<NodeEvent> byTime;
     private final List<Window> faults;
     private final Reachability reachability;
 
     private Elections(List<NodeEvent> events, List<Window> faults) {
         this.events = events;
-        this.byTime = ByTime.of(events, NodeEvent::time);
+        this.byTime = TimeIndex.of(events, NodeEvent::time);
         this.faults = faults;
         this.reachability = new Reachability(faults);
     }
@@ -37,9 +37,9 @@ public final class Elections {
 
     private ElectionFigures figures() {
         List<OfFault> figures = new ArrayList<>();
-        List<Episode> episodes = Episode.of(faults);
+        List<FaultEpisode> episodes = FaultEpisode.of(faults);
         for (int i = 0; i < episodes.size(); i++) {
-            figures.add(figures(episodes.get(i), Episode.nextStart(episodes, i)));
+            figures.add(figures(episodes.get(i), FaultEpisode.nextStart(episodes, i)));
         }
         return new ElectionFigures(
                 figures,
@@ -48,7 +48,7 @@ public final class Elections {
     }
 
     /** The slowest election after any of the episode's faults. */
-    private OfFault figures(Episode episode, long until) {
+    private OfFault figures(FaultEpisode episode, long until) {
         long falseOnes = byTime.during(episode.injectStart(), until - 1)
                 .filter(this::falselySuspects)
                 .count();

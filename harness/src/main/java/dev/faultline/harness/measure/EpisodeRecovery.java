@@ -1,11 +1,11 @@
 package dev.faultline.harness.measure;
 
 import dev.faultline.harness.measure.history.CallTable;
-import dev.faultline.harness.measure.history.Steadiness;
+import dev.faultline.harness.measure.history.RecoveryDetector;
 import dev.faultline.harness.store.FaultFigures.Recovered;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,11 +34,11 @@ final class EpisodeRecovery {
     }
 
     private final CallTable calls;
-    private final Episode episode;
+    private final FaultEpisode episode;
     private final List<Phase> phases = new ArrayList<>();
 
     /** @param until the next episode, or the end of the load */
-    EpisodeRecovery(CallTable calls, Episode episode, long until) {
+    EpisodeRecovery(CallTable calls, FaultEpisode episode, long until) {
         this.calls = calls;
         this.episode = episode;
         List<Window> faults = episode.faults();
@@ -87,7 +87,7 @@ final class EpisodeRecovery {
 
     /** A gap in service may be timed from a heal that caused it. Each heal gives an upper bound, so the least counts. */
     Recovered recovered(Collection<String> nodes, long from, long until) {
-        Steadiness steadiness = new Steadiness(calls, nodes);
+        RecoveryDetector steadiness = new RecoveryDetector(calls, nodes);
         return episode.faults().stream()
                 .map(fault -> Objects.requireNonNullElse(fault.healStart(), CallTable.NEVER))
                 .filter(heal -> !episode.overlaps() || (heal > from && heal <= until))

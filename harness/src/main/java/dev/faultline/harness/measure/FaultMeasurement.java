@@ -2,7 +2,7 @@ package dev.faultline.harness.measure;
 
 import dev.faultline.harness.measure.EpisodeRecovery.Phase;
 import dev.faultline.harness.measure.history.CallTable;
-import dev.faultline.harness.measure.history.ClientTime;
+import dev.faultline.harness.measure.history.ClientTimeWeights;
 import dev.faultline.harness.measure.internal.Downtime.FaultOutage;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Failover;
@@ -10,7 +10,7 @@ import dev.faultline.harness.store.FaultFigures.Loss;
 import dev.faultline.harness.store.FaultFigures.Recovered;
 import dev.faultline.harness.store.FaultFigures.Replies;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** The figures of one episode: a single fault, or a group of overlapping faults. */
 final class FaultMeasurement {
     private final CallTable calls;
-    private final ClientTime time;
+    private final ClientTimeWeights time;
     private final Leaders leaders;
-    private final Episode episode;
+    private final FaultEpisode episode;
     private final long previousHeal;
     private final long nextStart;
     /** The end of the period in which this episode's effects are measured. */
@@ -37,7 +37,12 @@ final class FaultMeasurement {
      * @param nextStart when the next episode began
      */
     FaultMeasurement(
-            CallTable calls, ClientTime time, Leaders leaders, Episode episode, long previousHeal, long nextStart) {
+            CallTable calls,
+            ClientTimeWeights time,
+            Leaders leaders,
+            FaultEpisode episode,
+            long previousHeal,
+            long nextStart) {
         this.calls = calls;
         this.time = time;
         this.leaders = leaders;
@@ -80,16 +85,16 @@ final class FaultMeasurement {
     }
 
     /** Measures only the outage of an episode. */
-    static FaultOutage outage(CallTable calls, Episode episode, long nextStart) {
+    static FaultOutage outage(CallTable calls, FaultEpisode episode, long nextStart) {
         Outage outage = new Outage(calls, episode.injectStart(), until(calls, episode, nextStart));
         return new FaultOutage(episode.name(), outage.nanos(), outage.isOpen(), replies(calls, episode));
     }
 
-    private static long until(CallTable calls, Episode episode, long nextStart) {
+    private static long until(CallTable calls, FaultEpisode episode, long nextStart) {
         return Math.max(episode.injectStart(), Math.min(calls.lastMutation(), nextStart));
     }
 
-    private static Replies replies(CallTable calls, Episode episode) {
+    private static Replies replies(CallTable calls, FaultEpisode episode) {
         long from = episode.injectStart();
         long to = Objects.requireNonNullElse(episode.healEnd(), CallTable.NEVER);
         return calls.count(

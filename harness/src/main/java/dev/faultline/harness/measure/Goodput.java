@@ -1,9 +1,9 @@
 package dev.faultline.harness.measure;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.harness.measure.history.Arrivals;
 import dev.faultline.harness.measure.history.CallTable;
-import dev.faultline.harness.measure.internal.Offer;
+import dev.faultline.harness.measure.history.OpenLoopArrivals;
+import dev.faultline.harness.measure.internal.OfferedLoad;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.OpenLoopFigures;
 import dev.faultline.harness.store.OpenLoopFigures.Overload;
@@ -57,9 +57,10 @@ record Goodput(History history, CallTable calls, CallTable sent, Conditions cond
 
     private OpenLoopFigures openLoop(FaultsRecord faults) {
         Latencies late = new Latencies();
-        Arrivals.lateness(history, conditions.dropped(), 0, Long.MAX_VALUE).forEach(nanos -> late.add(nanos, 1));
-        Offer offer = Objects.requireNonNull(conditions.offer());
-        List<Overload> overloads = new Overloads(history, calls, conditions, offer, faults, end).all();
+        OpenLoopArrivals.lateness(history, conditions.dropped(), 0, Long.MAX_VALUE)
+                .forEach(nanos -> late.add(nanos, 1));
+        OfferedLoad offer = Objects.requireNonNull(conditions.offer());
+        List<Overload> overloads = new OverloadRecovery(history, calls, conditions, offer, faults, end).all();
         return new OpenLoopFigures(sent.loadSize(), conditions.dropped().size(), late.row(), overloads);
     }
 
@@ -94,7 +95,7 @@ record Goodput(History history, CallTable calls, CallTable sent, Conditions cond
 
     /** A few late requests do not explain an outage that fails more than ten times as many. */
     private boolean mayExplainFailures() {
-        long late = Arrivals.lateness(history, conditions.dropped(), 0, Long.MAX_VALUE)
+        long late = OpenLoopArrivals.lateness(history, conditions.dropped(), 0, Long.MAX_VALUE)
                 .filter(nanos -> (double) nanos > LATE_MILLIS * 1e6)
                 .count();
         return 10 * late >= calls.loadSize() - good().count();

@@ -3,7 +3,7 @@ package dev.faultline.harness.measure;
 import dev.faultline.harness.store.FaultFigures.Failover;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RoleChange;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +46,7 @@ public record Leaders(boolean watched, List<Seen> seen) {
 
     /** The slowest failover after any of the episode's faults; one that was never seen counts as the slowest. */
     @Nullable
-    Failover failover(Episode episode, long until) {
+    Failover failover(FaultEpisode episode, long until) {
         return episode.faults().stream()
                 .flatMap(fault -> Stream.ofNullable(failover(fault, fault.inEffectAt(), until)))
                 .max(Comparator.comparingLong(failover -> rank(failover.hit(), failover.nanos())))

@@ -3,13 +3,13 @@ package dev.faultline.harness.measure;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Losses;
-import dev.faultline.harness.measure.history.Arrivals;
-import dev.faultline.harness.measure.history.ByTime;
 import dev.faultline.harness.measure.history.CallTable;
-import dev.faultline.harness.measure.history.ChargedLosses;
-import dev.faultline.harness.measure.history.ClientTime;
+import dev.faultline.harness.measure.history.ClientTimeWeights;
+import dev.faultline.harness.measure.history.LossAttribution;
 import dev.faultline.harness.measure.history.LostWrites;
-import dev.faultline.harness.measure.internal.ClosingRanks;
+import dev.faultline.harness.measure.history.OpenLoopArrivals;
+import dev.faultline.harness.measure.history.TimeIndex;
+import dev.faultline.harness.measure.internal.ClosingLoadRange;
 import dev.faultline.harness.measure.internal.Downtime;
 import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.store.FaultFigures;
@@ -18,7 +18,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.ShardFigures;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import dev.faultline.harness.store.internal.LoadRecord.Wait;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,15 +92,15 @@ public record Measurement(
             History history, History service, FaultsRecord faults, Conditions conditions, List<Wait> leftOut) {
         List<Operation> served = outside(leftOut, operations(service, conditions));
         CallTable calls = calls(service, served, conditions).withGaps(leftOut);
-        ClientTime time = time(calls, conditions);
+        ClientTimeWeights time = time(calls, conditions);
         List<FaultFigures> figures = figures(service, calls, time, faults.faults(), conditions.routed());
         Set<String> local = functions(history);
         local.removeAll(functions(service));
         List<Operation> all = local.isEmpty() ? served : outside(leftOut, operations(history, conditions));
         CallTable sent =
                 local.isEmpty() ? calls : calls(history, all, conditions).withGaps(leftOut);
-        ClientTime sentTime = local.isEmpty() ? time : time(sent, conditions);
-        ByTime<Window> inForce = ByTime.ofFaults(faults.faults());
+        ClientTimeWeights sentTime = local.isEmpty() ? time : time(sent, conditions);
+        TimeIndex<Window> inForce = TimeIndex.ofFaults(faults.faults());
         Predicate<Operation> inside = o -> inForce.at(o.invokedAt()).findAny().isPresent();
         return new MetricsRecord(
                 byFunction(history, all),
@@ -123,7 +123,9 @@ public record Measurement(
                 null,
                 Availability.of(calls, time, conditions, inForce, percentiles, answers),
                 new Goodput(history, calls, sent, conditions, sentTime.end())
-                        .addTo(Delivery.of(sent, sentTime, conditions, Episode.of(faults.faults()), figures), faults),
+                        .addTo(
+                                AchievedRate.of(sent, sentTime, conditions, FaultEpisode.of(faults.faults()), figures),
+                                faults),
                 List.copyOf(local));
     }
 
@@ -137,11 +139,12 @@ public record Measurement(
                 answers,
                 conditions.slowAfter().toNanos(),
                 conditions.limit());
-        List<Episode> episodes = Episode.of(faults.faults());
+        List<FaultEpisode> episodes = FaultEpisode.of(faults.faults());
         return new Downtime(
                 time(calls, conditions).uptime(),
                 IntStream.range(0, episodes.size())
-                        .mapToObj(i -> FaultMeasurement.outage(calls, episodes.get(i), Episode.nextStart(episodes, i)))
+                        .mapToObj(i ->
+                                FaultMeasurement.outage(calls, episodes.get(i), FaultEpisode.nextStart(episodes, i)))
                         .toList());
     }
 
@@ -152,8 +155,11 @@ public record Measurement(
     }
 
     private static List<Operation> operations(History history, Conditions conditions) {
-        return ClosingRanks.of(history)
-                .without(conditions.isOpenLoop() ? Arrivals.of(history, conditions.dropped()) : history.operations());
+        return ClosingLoadRange.of(history)
+                .without(
+                        conditions.isOpenLoop()
+                                ? OpenLoopArrivals.of(history, conditions.dropped())
+                                : history.operations());
     }
 
     private static List<Operation> outside(List<Wait> periods, List<Operation> operations) {
@@ -170,10 +176,10 @@ public record Measurement(
                 history, operations, reads, answers, conditions.slowAfter().toNanos(), conditions.limit());
     }
 
-    private static ClientTime time(CallTable calls, Conditions conditions) {
+    private static ClientTimeWeights time(CallTable calls, Conditions conditions) {
         return conditions.isOpenLoop()
-                ? ClientTime.ofOpenLoop(conditions.routed() ? calls.asOneNode() : calls, conditions.limit())
-                : new ClientTime(calls, conditions.clients(), conditions.limit());
+                ? ClientTimeWeights.ofOpenLoop(conditions.routed() ? calls.asOneNode() : calls, conditions.limit())
+                : new ClientTimeWeights(calls, conditions.clients(), conditions.limit());
     }
 
     private static Set<String> functions(History history) {
@@ -200,21 +206,21 @@ public record Measurement(
     }
 
     private List<FaultFigures> figures(
-            History history, CallTable calls, ClientTime time, List<Window> windows, boolean routed) {
+            History history, CallTable calls, ClientTimeWeights time, List<Window> windows, boolean routed) {
         if (windows.isEmpty()) {
             return List.of();
         }
         LostWrites lostWrites = losses == null ? new LostWrites(history, reads, linearizable) : null;
-        List<Loss> charged = losses == null ? List.of() : new ChargedLosses(losses).of(windows);
-        List<Episode> episodes = Episode.of(windows);
+        List<Loss> charged = losses == null ? List.of() : new LossAttribution(losses).of(windows);
+        List<FaultEpisode> episodes = FaultEpisode.of(windows);
         List<FaultFigures> figures = new ArrayList<>();
         CallTable seen = routed ? calls.asOneNode() : calls;
         PartitionSides sides = new PartitionSides(calls, time, models);
         long previousHeal = -1;
         for (int i = 0; i < episodes.size(); i++) {
-            Episode episode = episodes.get(i);
-            FaultMeasurement fault =
-                    new FaultMeasurement(seen, time, leaders, episode, previousHeal, Episode.nextStart(episodes, i));
+            FaultEpisode episode = episodes.get(i);
+            FaultMeasurement fault = new FaultMeasurement(
+                    seen, time, leaders, episode, previousHeal, FaultEpisode.nextStart(episodes, i));
             FaultFigures clients = fault.figures(null, sides);
             Loss loss = lostWrites == null ? charged.get(i) : loss(lostWrites, previousHeal, clients);
             figures.add(loss == null ? clients : clients.with(loss));

@@ -1,7 +1,7 @@
 package dev.faultline.harness.measure;
 
 import dev.faultline.harness.measure.history.CallTable;
-import dev.faultline.harness.measure.history.ClientTime;
+import dev.faultline.harness.measure.history.ClientTimeWeights;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Served;
 import dev.faultline.harness.store.FaultFigures.Side;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /** Measures what each side of a partition served while the partition is proved. */
-record PartitionSides(CallTable calls, ClientTime time, SideModel models) {
+record PartitionSides(CallTable calls, ClientTimeWeights time, SideModel models) {
 
     /** Empty unless the fault is a proved partition that makes sides. */
     List<Side> of(Window fault) {

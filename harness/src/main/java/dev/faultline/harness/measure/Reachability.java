@@ -1,6 +1,6 @@
 package dev.faultline.harness.measure;
 
-import dev.faultline.harness.measure.history.ByTime;
+import dev.faultline.harness.measure.history.TimeIndex;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.util.List;
 
@@ -9,10 +9,10 @@ import java.util.List;
  * unreachable.
  */
 final class Reachability {
-    private final ByTime<Window> faults;
+    private final TimeIndex<Window> faults;
 
     Reachability(List<Window> faults) {
-        this.faults = ByTime.ofFaults(faults);
+        this.faults = TimeIndex.ofFaults(faults);
     }
 
     /**

@@ -3,11 +3,11 @@ package dev.faultline.harness.metrics;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.metrics.sampling.CpuWaits;
+import dev.faultline.harness.metrics.sampling.CpuWaitSampler;
 import dev.faultline.harness.metrics.sampling.NodeSampler;
-import dev.faultline.harness.metrics.sampling.Repeated;
+import dev.faultline.harness.metrics.sampling.PeriodicTask;
 import dev.faultline.harness.metrics.sampling.ResponseTime;
-import dev.faultline.harness.metrics.sampling.Roles;
+import dev.faultline.harness.metrics.sampling.RolePoller;
 import dev.faultline.harness.metrics.sampling.ShardSampler;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.RunFolder;
@@ -40,9 +40,9 @@ public final class Observation implements Observing {
     private final JsonLines samples;
     private final JsonLines roles;
     private final Optional<ShardSampler> shards;
-    private final CpuWaits waits;
+    private final CpuWaitSampler waits;
     private final Set<Node> known = ConcurrentHashMap.newKeySet();
-    private final List<Repeated> repeated = new CopyOnWriteArrayList<>();
+    private final List<PeriodicTask> repeated = new CopyOnWriteArrayList<>();
 
     /** @param origin the monotonic clock at the history's time zero */
     public Observation(Cluster cluster, SystemUnderTest system, RunFolder folder, Clock clock, long origin) {
@@ -52,13 +52,13 @@ public final class Observation implements Observing {
         this.samples = new JsonLines(folder.nodeMetrics());
         this.roles = new JsonLines(folder.roles());
         this.shards = ShardSampler.of(system, folder, this::now);
-        this.waits = new CpuWaits(folder, clock, origin);
-        repeat("cpu-waits", CpuWaits.PACE, waits::tick);
+        this.waits = new CpuWaitSampler(folder, clock, origin);
+        repeat("cpu-waits", CpuWaitSampler.PACE, waits::tick);
         if (system instanceof HasLeader has && !(system instanceof TellsRole)) {
             repeat(
                     "leader",
                     longer(ROLE_POLL, system.leaderApart()),
-                    new Roles(roles).byLeader(cluster, has, this::now));
+                    new RolePoller(roles).byLeader(cluster, has, this::now));
         }
         repeat(
                 "nodes",
@@ -77,7 +77,7 @@ public final class Observation implements Observing {
             repeat(
                     "role-" + node,
                     longer(ROLE_POLL, system.leaderApart()),
-                    new Roles(roles).of(node, source, this::now));
+                    new RolePoller(roles).of(node, source, this::now));
         }
     }
 
@@ -87,7 +87,7 @@ public final class Observation implements Observing {
     }
 
     private void repeat(String name, Duration interval, Runnable action) {
-        repeated.add(new Repeated(name, interval, clock, action));
+        repeated.add(new PeriodicTask(name, interval, clock, action));
     }
 
     private long now() {
@@ -96,7 +96,7 @@ public final class Observation implements Observing {
 
     @Override
     public void end() {
-        repeated.forEach(Repeated::end);
+        repeated.forEach(PeriodicTask::end);
         AllAtOnce.each(List.copyOf(known), node -> NodeSampler.end(node.shell()));
     }
 

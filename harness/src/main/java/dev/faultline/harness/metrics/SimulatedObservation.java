@@ -2,7 +2,7 @@ package dev.faultline.harness.metrics;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.metrics.sampling.Roles;
+import dev.faultline.harness.metrics.sampling.RolePoller;
 import dev.faultline.harness.metrics.sampling.ShardSampler;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeSample;
@@ -40,7 +40,7 @@ public final class SimulatedObservation implements Observing {
         this.shards = ShardSampler.of(system, folder, scheduler::nanos);
         shards.ifPresent(
                 sampler -> repeat(ShardSampler.PACE, () -> cluster.nodes().forEach(sampler::sample)));
-        Roles roles = new Roles(changes);
+        RolePoller roles = new RolePoller(changes);
         if (system instanceof TellsRole source) {
             repeat(
                     ROLE_POLL,

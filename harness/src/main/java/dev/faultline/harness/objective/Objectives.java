@@ -69,7 +69,7 @@ public record Objectives(List<Outcome> outcomes) {
 
     private Verdict verdict() {
         if (count(VerdictKind.INVALID) > 0) {
-            return Verdict.invalid(new Breach(of(VerdictKind.INVALID)));
+            return Verdict.invalid(new MissedObjectives(of(VerdictKind.INVALID)));
         }
         return count(VerdictKind.UNKNOWN) > 0 ? Verdict.unknown(sentences(of(VerdictKind.UNKNOWN))) : Verdict.valid();
     }
@@ -86,7 +86,7 @@ public record Objectives(List<Outcome> outcomes) {
         return outcomes.stream().map(Outcome::sentence).collect(Collectors.joining("; "));
     }
 
-    private record Breach(List<Outcome> broken) implements Witness {
+    private record MissedObjectives(List<Outcome> broken) implements Witness {
         @Override
         public String summary() {
             return sentences(broken);

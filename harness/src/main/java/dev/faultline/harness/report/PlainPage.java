@@ -3,7 +3,7 @@ package dev.faultline.harness.report;
 import dev.faultline.checkers.explain.internal.PictureAssets;
 import dev.faultline.checkers.explain.internal.PictureHtml;
 import dev.faultline.harness.report.parts.PageHead;
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
 import java.util.function.Consumer;
 
 /**
@@ -40,7 +40,7 @@ public final class PlainPage {
         main.accept(content);
         String script = content.toString().contains(PictureHtml.START) ? PictureAssets.script() : "";
         String styles = PictureAssets.theme() + PageHead.resource("index.css") + PictureAssets.style();
-        PageHead.draw(html, title, PageHead.icon(VerdictSign.of(verdict)), script, styles);
+        PageHead.draw(html, title, PageHead.icon(VerdictBadge.of(verdict)), script, styles);
         html.open("body")
                 .open("main")
                 .leaf("h1", title)
@@ -55,7 +55,7 @@ public final class PlainPage {
 
     /** Glyph and word of a verdict, in its colour. */
     public static Html sign(Html html, String verdict) {
-        VerdictSign sign = VerdictSign.of(verdict);
+        VerdictBadge sign = VerdictBadge.of(verdict);
         return html.leaf("span", sign.text(), "class", "v " + sign.cssClass());
     }
 

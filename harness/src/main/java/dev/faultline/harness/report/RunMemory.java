@@ -1,6 +1,6 @@
 package dev.faultline.harness.report;
 
-import dev.faultline.harness.report.index.SeenRuns;
+import dev.faultline.harness.report.index.RunCache;
 
 /**
  * Caches checked runs whose directories have not changed, so that regenerating the index need not read them again.
@@ -8,9 +8,9 @@ import dev.faultline.harness.report.index.SeenRuns;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class RunMemory {
-    private final SeenRuns runs = new SeenRuns();
+    private final RunCache runs = new RunCache();
 
-    SeenRuns runs() {
+    RunCache runs() {
         return runs;
     }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.harness.report;
 
-import dev.faultline.harness.report.story.StoryLines;
+import dev.faultline.harness.report.trace.TraceLines;
 import dev.faultline.harness.store.StoryRecord;
 import java.util.List;
 
@@ -21,6 +21,6 @@ public final class StoryText {
      *     heartbeats share a line
      */
     public static List<String> lines(StoryRecord trace, int max) {
-        return StoryLines.of(trace, max);
+        return TraceLines.of(trace, max);
     }
 }

@@ -2,8 +2,8 @@ package dev.faultline.harness.run;
 
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.internal.Durations;
+import dev.faultline.harness.internal.LineWrapping;
 import dev.faultline.harness.internal.Verbosity;
-import dev.faultline.harness.internal.Wrapping;
 import dev.faultline.harness.secret.Secrets;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -56,7 +56,7 @@ public final class Console implements Progress, ProviderSource.Steps {
                 line(part);
             } else {
                 String lead = labeled.group(1);
-                Wrapping.lines(lead, labeled.group(2), lead.length() + (lead.isBlank() ? 2 : 0), SENTENCE_WIDTH)
+                LineWrapping.lines(lead, labeled.group(2), lead.length() + (lead.isBlank() ? 2 : 0), SENTENCE_WIDTH)
                         .forEach(this::line);
             }
         }

@@ -5,7 +5,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.run.internal.verdict.StoredRun;
 import dev.faultline.harness.run.internal.verdict.VerdictFiles;
-import dev.faultline.harness.run.judge.HistoryWindow;
+import dev.faultline.harness.run.internal.verdict.analysis.HistoryWindow;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.system.SystemUnderTest;

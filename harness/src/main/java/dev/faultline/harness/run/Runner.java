@@ -14,7 +14,7 @@ import dev.faultline.harness.run.internal.lifecycle.StartStage;
 import dev.faultline.harness.run.internal.load.LoadDriver;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.internal.SweepRecord;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.time.Clock;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -66,8 +66,8 @@ public final class Runner {
         driver = load;
     }
 
-    /** Lets a sweep of crash points go on where earlier ones have ended. */
-    public void sweepAfter(SweepRecord.Earlier earlier) {
+    /** Lets a crash-point search go on where earlier ones have ended. */
+    public void sweepAfter(CrashTrialsRecord.Earlier earlier) {
         run.swept = earlier;
     }
 

@@ -7,7 +7,7 @@ import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.run.internal.monitoring.AlertLines;
-import dev.faultline.harness.run.judge.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
 import dev.faultline.harness.store.BalancingFigures;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultsRecord;

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.harness.run.internal.verdict.Successes;
+import dev.faultline.harness.run.internal.verdict.SuccessIndex;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.util.Set;
 
@@ -11,7 +11,7 @@ public final class Vacuity {
 
     /** The history without the operations of these functions. */
     public static History without(Set<String> functions, History history) {
-        return Successes.without(functions, history);
+        return SuccessIndex.without(functions, history);
     }
 
     /**
@@ -20,6 +20,6 @@ public final class Vacuity {
      * left out, because the cluster may be healthy there.
      */
     public static long okDuring(History history, Window window) {
-        return Successes.during(history, window);
+        return SuccessIndex.during(history, window);
     }
 }

@@ -25,14 +25,14 @@ public final class Secrets {
     public static final String MASK = "***";
 
     private static final Set<Secret> KNOWN = ConcurrentHashMap.newKeySet();
-    private static final List<Spelling> SPELLINGS = new CopyOnWriteArrayList<>();
+    private static final List<SecretEncoding> SPELLINGS = new CopyOnWriteArrayList<>();
 
     private Secrets() {}
 
     /** Masks this secret from now on. */
     public static void add(Secret secret) {
         if (!secret.value().isBlank() && KNOWN.add(secret)) {
-            SPELLINGS.addAll(Spelling.of(secret));
+            SPELLINGS.addAll(SecretEncoding.of(secret));
         }
     }
 

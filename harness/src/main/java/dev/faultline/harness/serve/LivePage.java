@@ -3,13 +3,13 @@ package dev.faultline.harness.serve;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.page.Page;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.RunFolder;
 import java.nio.file.Path;
 
 /** The viewer on a run that has no report yet. Its first tab has the run's status in place of a verdict. */
-record LivePage(Path run, Standing standing) {
+record LivePage(Path run, RunStatus standing) {
     String render() {
         String state = standing.state().equals("running") ? "RUNNING" : "ENDED";
         return Page.renderRunning(RunReader.readRunning(new RunFolder(run)), state, sentence(), this::drawStatus);
@@ -19,8 +19,8 @@ record LivePage(Path run, Standing standing) {
         if (standing.state().equals("judged")) {
             return "The run is checked but has no report yet; ./faultline report generates one.";
         }
-        Standing.Judged checked = standing.judged();
-        return Prose.sentence(standing.phase() + (checked == null ? "" : "; result so far: " + checked.words()));
+        RunStatus.Judged checked = standing.judged();
+        return VerdictProse.sentence(standing.phase() + (checked == null ? "" : "; result so far: " + checked.words()));
     }
 
     private void drawStatus(Html html) {
@@ -54,7 +54,7 @@ record LivePage(Path run, Standing standing) {
                 .text(" ");
         html.leaf("a", "faultline.log", "href", "faultline.log")
                 .text(" ")
-                .leaf("a", "all as a zip", "href", Site.address(zip, null))
+                .leaf("a", "all as a zip", "href", RequestRouter.address(zip, null))
                 .close();
         html.leaf("h2", "The last lines of faultline.log").open("pre", "id", "lines");
         standing.log().forEach(line -> html.text(line).verbatim("\n"));

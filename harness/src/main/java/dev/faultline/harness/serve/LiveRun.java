@@ -52,7 +52,7 @@ final class LiveRun {
     }
 
     /** Returns the current status. A partly written file keeps its previous value. */
-    synchronized Standing standing(Instant now) throws IOException {
+    synchronized RunStatus standing(Instant now) throws IOException {
         readTest();
         readFaults();
         history.advance();
@@ -62,7 +62,7 @@ final class LiveRun {
         double limit = test == null ? 0 : test.timeLimitSeconds();
         int to = Math.max(history.seconds(), elapsed == null ? 0 : (int) Math.min(elapsed, limit));
         int from = Math.max(0, to - SHOWN_SECONDS);
-        return new Standing(
+        return new RunStatus(
                 checked ? "judged" : running ? "running" : "ended",
                 phase(checked, running, elapsed, limit),
                 Files.exists(folder.report()),
@@ -73,7 +73,7 @@ final class LiveRun {
                 history.count(Outcome.FAIL),
                 history.count(Outcome.INFO),
                 rate(to),
-                new Standing.Rates(
+                new RunStatus.Rates(
                         from,
                         history.endedIn(from, to, Outcome.OK),
                         history.endedIn(from, to, Outcome.FAIL),
@@ -84,21 +84,21 @@ final class LiveRun {
                 checked());
     }
 
-    private Standing.@Nullable Judged checked() {
+    private RunStatus.@Nullable Judged checked() {
         LiveRecord live = Files.exists(folder.live()) ? read(folder.live(), LiveRecord.class) : null;
         if (live == null) {
             return null;
         }
         if (live.violation() != null && live.foundAt() != null) {
             String ends = live.endedAt() == null ? "" : "; the run stops here";
-            return new Standing.Judged(
+            return new RunStatus.Judged(
                     String.format(Locale.ROOT, "violation found after %.1f s: ", live.foundAt() / 1e9)
                             + Shown.cut(live.violation(), SUMMARY_CHARS)
                             + ends,
                     true);
         }
         String far = String.format(Locale.ROOT, "no violation in the first %.0f s", live.judgedTo() / 1e9);
-        return new Standing.Judged(
+        return new RunStatus.Judged(
                 Stream.concat(Stream.of(far), live.forgotten().stream()).collect(Collectors.joining("; ")), false);
     }
 
@@ -152,13 +152,13 @@ final class LiveRun {
         }
     }
 
-    private static Standing.Fault status(FaultsRecord.Window window) {
+    private static RunStatus.Fault status(FaultsRecord.Window window) {
         Long healEnd = window.healEnd();
         FaultsRecord.Proof proof = window.proof();
         String state = healEnd != null
                 ? "past"
                 : window.healStart() != null ? "healing" : window.injectEnd() != null ? "in force" : "coming";
-        return new Standing.Fault(
+        return new RunStatus.Fault(
                 Shown.value(String.valueOf(window.name())),
                 Shown.cut(String.valueOf(window.summary()), SUMMARY_CHARS),
                 state,

@@ -1,7 +1,7 @@
 package dev.faultline.harness.serve;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -42,11 +42,11 @@ public final class ResultsServer implements AutoCloseable {
      * @throws IOException if the directory is missing or the address is not local
      */
     public static ResultsServer start(Path results, InetAddress host, int port, Clock clock) throws IOException {
-        Kept kept = new Kept(results);
+        ResultPaths kept = new ResultPaths(results);
         HttpServer server = HttpServer.create(new InetSocketAddress(host, port), 0);
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> Daemons.create("serve", task));
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> DaemonThreads.create("serve", task));
         server.setExecutor(threads);
-        server.createContext("/", new Site(kept, host.isLoopbackAddress(), clock));
+        server.createContext("/", new RequestRouter(kept, host.isLoopbackAddress(), clock));
         server.start();
         return new ResultsServer(server, host, threads);
     }

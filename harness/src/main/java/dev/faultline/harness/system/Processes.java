@@ -1,7 +1,7 @@
 package dev.faultline.harness.system;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class Processes {
 
     /** A process may exit between the search and cat, so only a script that does not finish counts as a failure. */
     private static Stream<SystemUnderTest.Process> find(Node node, String step, String search) {
-        String script = FIND.formatted(ProcessNamespaces.INSIDE, search, ProcessNamespaces.PROC);
+        String script = FIND.formatted(HasPidNamespaces.INSIDE, search, HasPidNamespaces.PROC);
         return node.shell()
                 .script(step, script)
                 .orThrow()

@@ -1,6 +1,6 @@
 package dev.faultline.harness.time;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Code that has a thread of its own, so that it can wait in the middle of a call, but runs only while its caller waits. */
 final class Coroutine {
     private static final ExecutorService THREADS =
-            Executors.newCachedThreadPool(task -> Daemons.create("simulated client", task));
+            Executors.newCachedThreadPool(task -> DaemonThreads.create("simulated client", task));
 
     private final Semaphore inside = new Semaphore(0);
     private final Semaphore outside = new Semaphore(0);

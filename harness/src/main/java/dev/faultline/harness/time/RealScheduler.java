@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class RealScheduler implements Scheduler {
-    private record Brought(long nanos, Runnable action) {}
+    private record SubmittedTask(long nanos, Runnable action) {}
 
     private final Clock clock;
     private final long origin;
-    private final Queue<Brought> brought = new ConcurrentLinkedQueue<>();
+    private final Queue<SubmittedTask> brought = new ConcurrentLinkedQueue<>();
     private final AtomicReference<@Nullable Thread> sleeper = new AtomicReference<>();
 
     /** Confined to the scheduler's thread. */
@@ -60,7 +60,7 @@ public final class RealScheduler implements Scheduler {
 
     @Override
     public void at(long nanos, Runnable task) {
-        brought.add(new Brought(nanos, task));
+        brought.add(new SubmittedTask(nanos, task));
         if (sleeper.get() != null) {
             LockSupport.unpark(sleeper.getAndSet(null));
         }
@@ -79,7 +79,7 @@ public final class RealScheduler implements Scheduler {
                 return tasks.remove();
             }
             polledNanos = nanos();
-            for (Brought one = brought.poll(); one != null; one = brought.poll()) {
+            for (SubmittedTask one = brought.poll(); one != null; one = brought.poll()) {
                 tasks.add(new Task(one.nanos, order++, one.action));
             }
             long wait = tasks.isEmpty() ? Long.MAX_VALUE : tasks.first().moment - nanos();

@@ -42,7 +42,7 @@ public final class VirtualScheduler implements Scheduler {
 
     /** Returns a view of this scheduler whose time starts now. */
     public Scheduler fromNow() {
-        return new LaterScheduler(this, now);
+        return new OffsetScheduler(this, now);
     }
 
     /**

@@ -94,7 +94,7 @@ public final class ClientTls {
 
     /** Presents this chain, which begins with the client's own certificate. */
     public ClientTls presenting(List<X509Certificate> chain, PrivateKey key) {
-        return new ClientTls(authorities, Optional.of(new SingleKey(chain, key)), name);
+        return new ClientTls(authorities, Optional.of(new FixedKeySelector(chain, key)), name);
     }
 
     /**
@@ -117,7 +117,7 @@ public final class ClientTls {
 
     /** Accepts a chain only if it leads to a trusted authority and is for the {@link #serverName} of this node. */
     public X509TrustManager trust(Node node) {
-        return new NamedTrust(authorities, serverName(node));
+        return new ServerNameVerifier(authorities, serverName(node));
     }
 
     /** The client's certificate and key; empty if it presents none. */
@@ -139,7 +139,7 @@ public final class ClientTls {
 
     /** Sockets of a new {@link #context}, which also send the server's name (SNI). */
     public SSLSocketFactory sockets(Node node) {
-        return new NamedSockets(context(node).getSocketFactory(), serverName(node));
+        return new SniSocketFactory(context(node).getSocketFactory(), serverName(node));
     }
 
     private static IllegalStateException unsupported(Exception cause) {

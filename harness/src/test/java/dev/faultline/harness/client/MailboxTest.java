@@ -41,7 +41,7 @@ class MailboxTest {
 
     @Test
     void a_rush_is_a_high_rate_and_ends_with_the_first_pause() {
-        Rush rush = new Rush();
+        HighRateDetector rush = new HighRateDetector();
         assertThat(LongStream.range(0, 5000).filter(i -> rush.includes(i * 20_000, 32, 99)))
                 .isEmpty();
         assertThat(LongStream.range(0, 5000).filter(i -> rush.includes(1_000_000_000 + i * 10_000, 0, 99)))
@@ -51,7 +51,7 @@ class MailboxTest {
 
     @Test
     void crowded_clients_rush_at_a_lower_rate() {
-        Rush rush = new Rush();
+        HighRateDetector rush = new HighRateDetector();
         assertThat(LongStream.range(0, 5000).filter(i -> rush.includes(i * 130_000, 99, 99)))
                 .isEmpty();
         assertThat(LongStream.range(0, 5000).filter(i -> rush.includes(1_000_000_000 + i * 120_000, 33, 99)))
@@ -60,7 +60,7 @@ class MailboxTest {
 
     @Test
     void a_paced_load_that_catches_up_after_a_stall_is_no_rush() {
-        Rush rush = new Rush();
+        HighRateDetector rush = new HighRateDetector();
         assertThat(LongStream.range(0, 5000).filter(i -> rush.includes(i * 20_000, i % 1000 < 200 ? 99 : 2, 99)))
                 .isEmpty();
     }

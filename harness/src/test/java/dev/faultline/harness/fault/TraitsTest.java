@@ -61,7 +61,7 @@ class TraitsTest {
 
     @Test
     void a_kind_with_another_hold_keeps_every_trait() {
-        assertThat(Stream.of(Adjusted.class.getMethods()).filter(Method::isDefault))
+        assertThat(Stream.of(CustomizedKind.class.getMethods()).filter(Method::isDefault))
                 .extracting(Method::getName)
                 .containsExactlyInAnyOrder("holding", "inShape", "onClients", "aimedAt");
     }

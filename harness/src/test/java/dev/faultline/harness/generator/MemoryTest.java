@@ -11,9 +11,9 @@ class MemoryTest {
 
     @Test
     void each_of_many_threads_has_its_own_last_success_and_no_earlier_memory_changes() {
-        Memory memory = Memory.EMPTY;
+        ScopeState memory = ScopeState.EMPTY;
         for (int thread = 99; thread >= Context.FAULTS; thread--) {
-            Memory before = memory;
+            ScopeState before = memory;
             memory = before.completed(new Invocation(0, thread, thread, "read", null), Completion.ok(thread));
             assertThat(before.lastOk(thread)).isNull();
         }

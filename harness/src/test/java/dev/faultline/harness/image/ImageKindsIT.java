@@ -12,7 +12,7 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.docker.Containerized;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.cluster.docker.ImageBuild;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.Action;
@@ -68,7 +68,7 @@ class ImageKindsIT {
         try (Cluster cluster = started(system)) {
             Node node = cluster.node("n1");
             assertThat(system.ready(node)).isFalse();
-            String root = ProcessNamespaces.PROC + "1/root/tmp/";
+            String root = HasPidNamespaces.PROC + "1/root/tmp/";
             node.shell().exec("touch", root + "well").orThrow();
             assertThat(system.ready(node)).isTrue();
             assertThat(node.shell().exec("cat", root + "asked").orThrow()).isEqualTo("asked\nasked");

@@ -13,22 +13,22 @@ class AgainTest {
 
     @Test
     void integration_tests_are_run_by_verify_and_others_by_test() {
-        assertThat(Again.command("com.example.StoreIT", "safe", "", 42, TOP, TOP))
+        assertThat(RerunCommand.command("com.example.StoreIT", "safe", "", 42, TOP, TOP))
                 .isEqualTo("mvn verify -Dit.test=StoreIT#safe -Dfaultline.seed=42");
-        assertThat(Again.command("com.example.StoreTest", "safe", "", 42, TOP, TOP))
+        assertThat(RerunCommand.command("com.example.StoreTest", "safe", "", 42, TOP, TOP))
                 .isEqualTo("mvn test -Dtest=StoreTest#safe -Dfaultline.seed=42");
     }
 
     @Test
     void in_a_project_of_several_modules_the_module_is_named_and_made() {
-        assertThat(Again.command("com.example.StoreIT", "safe", "", -1, TOP.resolve("store-server"), TOP))
+        assertThat(RerunCommand.command("com.example.StoreIT", "safe", "", -1, TOP.resolve("store-server"), TOP))
                 .isEqualTo("mvn verify -pl store-server -am -Dsurefire.failIfNoSpecifiedTests=false"
                         + " -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=StoreIT#safe -Dfaultline.seed=-1");
     }
 
     @Test
     void what_a_shell_would_take_apart_is_quoted() {
-        assertThat(Again.command("com.example.StoreIT$Inner", "safe", "nodes=3, reads=it's", 1, TOP, TOP))
+        assertThat(RerunCommand.command("com.example.StoreIT$Inner", "safe", "nodes=3, reads=it's", 1, TOP, TOP))
                 .isEqualTo("mvn verify -Dit.test='StoreIT$Inner#safe'"
                         + " -Dfaultline.matrix='nodes=3, reads=it'\\''s' -Dfaultline.seed=1");
     }
@@ -37,12 +37,12 @@ class AgainTest {
     void a_gradle_project_gets_a_gradle_command(@TempDir Path top) throws IOException {
         Path module = Files.createDirectories(top.resolve("apps/store"));
         Files.createFile(module.resolve("build.gradle.kts"));
-        assertThat(Again.command("a.StoreIT", "", "", 7, module, module))
+        assertThat(RerunCommand.command("a.StoreIT", "", "", 7, module, module))
                 .isEqualTo("FAULTLINE_TEST_SEED=7 gradle :test --rerun --tests a.StoreIT");
 
         Files.createFile(top.resolve("settings.gradle"));
         Files.createFile(top.resolve("gradlew"));
-        assertThat(Again.command("a.StoreIT$Inner", "safe", "nodes=3, reads=any", 7, module, module))
+        assertThat(RerunCommand.command("a.StoreIT$Inner", "safe", "nodes=3, reads=any", 7, module, module))
                 .isEqualTo("FAULTLINE_TEST_MATRIX='nodes=3, reads=any' FAULTLINE_TEST_SEED=7"
                         + " ./gradlew -p apps/store test --rerun --tests 'a.StoreIT$Inner.safe'");
     }
@@ -50,6 +50,6 @@ class AgainTest {
     @Test
     void a_maven_wrapper_is_used(@TempDir Path top) throws IOException {
         Files.createFile(top.resolve("mvnw"));
-        assertThat(Again.command("a.StoreIT", "", "", 7, top, top)).startsWith("./mvnw verify ");
+        assertThat(RerunCommand.command("a.StoreIT", "", "", 7, top, top)).startsWith("./mvnw verify ");
     }
 }

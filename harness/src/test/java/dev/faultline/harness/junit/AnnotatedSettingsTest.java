@@ -41,7 +41,9 @@ class AnnotatedSettingsTest {
     private static class Full {}
 
     private static TestSettings of(Class<?> suite) throws NoSuchMethodException {
-        return Suite.of(suite, Object.class.getMethod("toString")).orElseThrow().settings();
+        return ChaosMethod.of(suite, Object.class.getMethod("toString"))
+                .orElseThrow()
+                .settings();
     }
 
     @Test

@@ -72,7 +72,7 @@ class BeforeClientsTest {
             }
         };
 
-        assertThat(chaos(system).run(Runs.provider("memory"))).isValid();
+        assertThat(chaos(system).run(SerialRunExecutor.provider("memory"))).isValid();
     }
 
     /** Clients that know one workload. */

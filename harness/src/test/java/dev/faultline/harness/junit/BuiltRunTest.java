@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.store.internal.SingleTestHistory;
 import dev.faultline.harness.store.internal.TestHistory;
-import dev.faultline.harness.store.internal.TestTrack;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class BuiltRunTest {
 
     @Test
     void are_judged_and_run_again_by_the_test_that_made_them() throws Exception {
-        Provider provider = Runs.provider("memory");
+        Provider provider = SerialRunExecutor.provider("memory");
         ChaosRun run =
                 chaos().seed(42).option("reads", "frozen").expect("invalid").run(provider);
         assertThat(run).isInvalid().because("linearizable");
@@ -42,13 +42,14 @@ class BuiltRunTest {
 
     @Test
     void are_refused_in_one_line_when_something_is_wrong() {
-        assertThatThrownBy(() -> chaos().faults("partitoin").run(Runs.provider("memory")))
+        assertThatThrownBy(() -> chaos().faults("partitoin").run(SerialRunExecutor.provider("memory")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("faults(): no fault \"partitoin\". Did you mean partition? (clock, ")
                 .message()
                 .doesNotContain("\n");
-        assertThatThrownBy(() -> chaos().rate(-1).run(Runs.provider("memory"))).hasMessageStartingWith("rate(): ");
-        assertThatThrownBy(() -> chaos().latency(Duration.ofMillis(20)).run(Runs.provider("memory")))
+        assertThatThrownBy(() -> chaos().rate(-1).run(SerialRunExecutor.provider("memory")))
+                .hasMessageStartingWith("rate(): ");
+        assertThatThrownBy(() -> chaos().latency(Duration.ofMillis(20)).run(SerialRunExecutor.provider("memory")))
                 .hasMessageStartingWith("latency(): provider memory cannot set the network latency");
         assertThat(results).isEmptyDirectory();
     }
@@ -56,13 +57,13 @@ class BuiltRunTest {
     @Test
     void count_as_failed_in_the_history_until_the_test_asserts_their_verdict() throws Exception {
         Chaos frozen = chaos().seed(42).option("reads", "frozen");
-        ChaosRun asserted = frozen.run(Runs.provider("memory"));
-        ChaosRun overlooked = frozen.run(Runs.provider("memory"));
+        ChaosRun asserted = frozen.run(SerialRunExecutor.provider("memory"));
+        ChaosRun overlooked = frozen.run(SerialRunExecutor.provider("memory"));
 
         assertThat(asserted).isInvalid().isInvalid();
         assertThatThrownBy(() -> assertThat(overlooked).isValid()).isInstanceOf(AssertionError.class);
 
-        TestTrack track = TestHistory.read(results).tracks().get(0);
+        SingleTestHistory track = TestHistory.read(results).tracks().get(0);
         assertThat(track.tally()).isEqualTo("failed 1 of 2");
         assertThat(track.last()
                         .failures()
@@ -73,7 +74,7 @@ class BuiltRunTest {
 
     @Seeds(values = {7, 8})
     void take_their_seed_from_the_annotation(TestInfo info) throws Exception {
-        assertThat("seed " + chaos().run(Runs.provider("memory")).seed())
+        assertThat("seed " + chaos().run(SerialRunExecutor.provider("memory")).seed())
                 .isEqualTo(info.getDisplayName())
                 .isIn("seed 7", "seed 8");
     }

@@ -13,11 +13,11 @@ class CallerTest {
 
     @BeforeAll
     static void prepare() {
-        beforeAll = Caller.again(7);
+        beforeAll = CallingMethod.again(7);
     }
 
     private static String helper() {
-        return Caller.again(7);
+        return CallingMethod.again(7);
     }
 
     /** A program of a user's, which is started on a thread of its own as the JVM does. */
@@ -40,7 +40,8 @@ class CallerTest {
     @ParameterizedTest
     @ValueSource(ints = 1)
     void every_kind_of_test_is_known(int any) {
-        assertThat(Caller.again(any)).endsWith("-Dtest=CallerTest#every_kind_of_test_is_known -Dfaultline.seed=1");
+        assertThat(CallingMethod.again(any))
+                .endsWith("-Dtest=CallerTest#every_kind_of_test_is_known -Dfaultline.seed=1");
     }
 
     @Test

@@ -146,7 +146,7 @@ class HandedOverTest {
     @Test
     void its_operations_reach_the_clients_what_it_prepares_first() throws Exception {
         Taking system = new Taking();
-        ChaosRun run = chaos(system, new Greetings("open", false)).run(Runs.provider("memory"));
+        ChaosRun run = chaos(system, new Greetings("open", false)).run(SerialRunExecutor.provider("memory"));
         assertThat(run).isValid();
         assertThat(system.asked)
                 .startsWith("n1 open 7")
@@ -163,14 +163,14 @@ class HandedOverTest {
     @Test
     void without_what_it_prepares_there_is_no_run() {
         assertThatThrownBy(() ->
-                        chaos(new Taking(), new Greetings("refuse", false)).run(Runs.provider("memory")))
+                        chaos(new Taking(), new Greetings("refuse", false)).run(SerialRunExecutor.provider("memory")))
                 .hasMessage("the workload could not be prepared on n1: the client did not refuse but said: not today");
     }
 
     @Test
     void one_that_changes_members_needs_its_service() {
-        assertThatThrownBy(
-                        () -> chaos(new Taking(), new Greetings("open", true)).run(Runs.provider("memory")))
+        assertThatThrownBy(() ->
+                        chaos(new Taking(), new Greetings("open", true)).run(SerialRunExecutor.provider("memory")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("--workload: greetings does not run on memory");
     }

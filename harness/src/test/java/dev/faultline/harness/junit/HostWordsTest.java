@@ -47,12 +47,12 @@ class HostWordsTest {
         PROPERTIES.forEach(System::clearProperty);
     }
 
-    private static Suite suite(Class<?> type) throws NoSuchMethodException {
-        return Suite.of(type, type.getDeclaredMethod("method")).orElseThrow();
+    private static ChaosMethod suite(Class<?> type) throws NoSuchMethodException {
+        return ChaosMethod.of(type, type.getDeclaredMethod("method")).orElseThrow();
     }
 
     private static Test resolved(Class<?> type) throws NoSuchMethodException {
-        return suite(type).resolve(new Cell(Map.of(), 1));
+        return suite(type).resolve(new MatrixCell(Map.of(), 1));
     }
 
     @org.junit.jupiter.api.Test
@@ -60,7 +60,8 @@ class HostWordsTest {
         assertThat(suite(Named.class).place().hosts())
                 .containsEntry("--hosts", "db1,db2")
                 .containsEntry(
-                        "--ssh-key", Settings.module().resolve("keys/staging").toString())
+                        "--ssh-key",
+                        PropertySettings.module().resolve("keys/staging").toString())
                 .containsEntry("--ssh-port", "2222")
                 .containsEntry("--host-unit", "store")
                 .containsEntry("--host-data", "/srv/store")

@@ -55,7 +55,8 @@ class OwnProviderTest {
         for (Lab lab : List.of(new Lab("shop"), new Lab("queue"))) {
             SystemUnderTest system = Systems.image(lab.deploys()).provider(lab).build();
 
-            assertThat(Runs.provider(new Place(lab, system, Map.of()), Options.resolve(List.of(), Map.of())))
+            assertThat(SerialRunExecutor.provider(
+                            new ProviderChoice(lab, system, Map.of()), Options.resolve(List.of(), Map.of())))
                     .isSameAs(lab);
         }
     }
@@ -65,7 +66,7 @@ class OwnProviderTest {
         SystemUnderTest system = Systems.image("shop").provider(new Lab("shop")).build();
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> system.requireRunsOn(Runs.source("memory")))
+                .isThrownBy(() -> system.requireRunsOn(SerialRunExecutor.source("memory")))
                 .withMessage("--provider: shop runs on lab, not on memory");
     }
 }

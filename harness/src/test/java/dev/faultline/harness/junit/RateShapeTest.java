@@ -13,9 +13,9 @@ class RateShapeTest {
     }
 
     private static String words(Map<String, String> matrix) throws NoSuchMethodException {
-        Suite suite =
-                Suite.of(Ramp.class, Ramp.class.getDeclaredMethod("method")).orElseThrow();
-        return String.join(" ", suite.resolve(new Cell(matrix, 1)).words());
+        ChaosMethod suite = ChaosMethod.of(Ramp.class, Ramp.class.getDeclaredMethod("method"))
+                .orElseThrow();
+        return String.join(" ", suite.resolve(new MatrixCell(matrix, 1)).words());
     }
 
     @Test

@@ -75,7 +75,7 @@ class StaticMemberTest {
     }
 
     private static void refused(Class<?> suite, String complaint) {
-        assertThatThrownBy(() -> Suite.of(suite, StaticMemberTest.class.getDeclaredMethod("it_has_to_be_one"))
+        assertThatThrownBy(() -> ChaosMethod.of(suite, StaticMemberTest.class.getDeclaredMethod("it_has_to_be_one"))
                         .orElseThrow()
                         .cells())
                 .isInstanceOf(IllegalArgumentException.class)

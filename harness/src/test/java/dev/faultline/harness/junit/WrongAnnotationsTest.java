@@ -119,7 +119,7 @@ class WrongAnnotationsTest {
     }
 
     private static void refused(Class<?> type, Method method, String complaint) {
-        assertThatThrownBy(() -> Suite.of(type, method).orElseThrow().cells())
+        assertThatThrownBy(() -> ChaosMethod.of(type, method).orElseThrow().cells())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(complaint)
                 .message()
@@ -164,14 +164,15 @@ class WrongAnnotationsTest {
 
     @Test
     void a_provider_that_is_not_there_is_told_with_those_that_are() {
-        assertThatThrownBy(() -> Runs.provider("memry"))
+        assertThatThrownBy(() -> SerialRunExecutor.provider("memry"))
                 .hasMessage("--provider: no provider \"memry\". Did you mean memory? (absent, memory)");
     }
 
     @Test
     void a_fresh_seed_is_one_for_all_of_a_matrix() throws Exception {
         Method method = method(Rising.class, "product");
-        List<Cell> cells = Suite.of(Rising.class, method).orElseThrow().cells();
+        List<MatrixCell> cells =
+                ChaosMethod.of(Rising.class, method).orElseThrow().cells();
         assertThat(cells).hasSize(4);
         assertThat(cells.get(1).seed()).isEqualTo(cells.get(0).seed() + 1);
         assertThat(cells.get(2).seed()).isEqualTo(cells.get(0).seed());

@@ -2,7 +2,7 @@ package dev.faultline.harness.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.measure.history.ByTime;
+import dev.faultline.harness.measure.history.TimeIndex;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.harness.time.Seed;
 import java.util.Comparator;
@@ -24,7 +24,9 @@ class ByTimeTest {
                     .toList();
             long from = dice.below(20);
             long to = dice.below(20);
-            assertThat(ByTime.of(all, Span::begin, Span::end).during(from, to).toList())
+            assertThat(TimeIndex.of(all, Span::begin, Span::end)
+                            .during(from, to)
+                            .toList())
                     .isEqualTo(all.stream()
                             .filter(span -> span.begin() <= to && span.end() >= from)
                             .sorted(Comparator.comparingLong(Span::begin))
@@ -35,10 +37,11 @@ class ByTimeTest {
     @Test
     void it_does_not_look_at_those_of_other_times() {
         AtomicInteger looks = new AtomicInteger();
-        ByTime<Long> moments = ByTime.of(LongStream.range(0, 10_000).boxed().toList(), moment -> {
-            looks.incrementAndGet();
-            return moment;
-        });
+        TimeIndex<Long> moments =
+                TimeIndex.of(LongStream.range(0, 10_000).boxed().toList(), moment -> {
+                    looks.incrementAndGet();
+                    return moment;
+                });
         looks.set(0);
         assertThat(moments.during(5000, 5002)).containsExactly(5000L, 5001L, 5002L);
         assertThat(looks).hasValueLessThan(10);

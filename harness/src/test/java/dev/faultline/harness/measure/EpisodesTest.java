@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.offset;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.harness.measure.KnownService.Failing;
-import dev.faultline.harness.measure.history.ChargedLosses;
+import dev.faultline.harness.measure.history.LossAttribution;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.run.Recorded;
@@ -19,7 +19,7 @@ import dev.faultline.harness.store.FaultFigures.Loss;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.MetricsRecord.Outcome;
 import dev.faultline.harness.store.NodeEvent;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -108,7 +108,7 @@ class EpisodesTest {
                 .add("slow", "n2", 9500, 16_000)
                 .windows();
         Leaders leaders = new Leaders(true, List.of(new Leaders.Seen(nanos(11_000), "n1", null)));
-        assertThat(leaders.failover(Episode.of(faults).get(0), nanos(30_000)))
+        assertThat(leaders.failover(FaultEpisode.of(faults).get(0), nanos(30_000)))
                 .isEqualTo(new Failover("n3", "n1", nanos(2000)));
         List<NodeEvent> events = List.of(
                 new NodeEvent(nanos(10_000), "n1", NodeEvent.SUSPECTS, "n3", null, null),
@@ -129,7 +129,7 @@ class EpisodesTest {
                 .add("kill", "n3", 1000, 10_000)
                 .add("pause", "n2", 2000, 3000)
                 .add("kill", "n1", 15_000, 16_000);
-        assertThat(new ChargedLosses(new Losses(lost, lost)).of(faults.windows()))
+        assertThat(new LossAttribution(new Losses(lost, lost)).of(faults.windows()))
                 .map(Loss::lost)
                 .containsExactly(2L, 1L);
     }

@@ -10,8 +10,8 @@ import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.generator.Pacing;
-import dev.faultline.harness.measure.history.Arrivals;
-import dev.faultline.harness.measure.internal.Offer;
+import dev.faultline.harness.measure.history.OpenLoopArrivals;
+import dev.faultline.harness.measure.internal.OfferedLoad;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.operation.Completion;
@@ -110,7 +110,9 @@ final class OpenService {
                     events.add(Event.invoke(process, "add", null)
                             .at(sent.nanos())
                             .with("node", node)
-                            .with(Arrivals.DUE, Math.max(0, loop.takeDue(sent.thread()) - lateAt(sent.nanos()))));
+                            .with(
+                                    OpenLoopArrivals.DUE,
+                                    Math.max(0, loop.takeDue(sent.thread()) - lateAt(sent.nanos()))));
                     events.add((takes > SECOND ? Event.info(process, "add", null) : Event.ok(process, "add", null))
                             .at(sent.nanos() + Math.min(takes, SECOND))
                             .with("node", node));
@@ -122,7 +124,7 @@ final class OpenService {
         events.add(Event.of(EventType.INFO, ProcessId.NEMESIS, "recover", null));
         Conditions conditions = new Conditions(
                         inFlight, pacing.mean(limit), 0, limit.toNanos(), Duration.ofSeconds(1), operation -> null, 0)
-                .with(new Offer(pacing, dropped, Duration.ofSeconds(20)));
+                .with(new OfferedLoad(pacing, dropped, Duration.ofSeconds(20)));
         return new Run(
                 new Measurement(Set.of(), Set.of(), false, Leaders.NOT_WATCHED, (fault, side) -> null, null)
                         .of(History.of(events), faults, conditions),

@@ -4,9 +4,9 @@ import static dev.faultline.harness.measure.Happened.cutOffN3;
 import static dev.faultline.harness.measure.Happened.nanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.measure.breakdown.AskedLevels;
 import dev.faultline.harness.measure.breakdown.LevelComparison;
-import dev.faultline.harness.measure.breakdown.Partitions;
+import dev.faultline.harness.measure.breakdown.PartitionBreakdown;
+import dev.faultline.harness.measure.breakdown.RequestedLevels;
 import dev.faultline.harness.store.FaultFigures.Recovered;
 import dev.faultline.harness.store.FaultFigures.Replies;
 import dev.faultline.harness.store.LevelFigures;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 
 class PartitionsTest {
     /** Process 0 asks for all, the others for one. */
-    private static final AskedLevels LEVELS = new AskedLevels(
+    private static final RequestedLevels LEVELS = new RequestedLevels(
             operation -> operation.process().toString().equals("0") ? "ALL" : "ONE", List.of("ONE", "ALL"));
 
     private static PartitionFigures figures(Happened happened, NodeEvent... events) {
-        return new Partitions(Happened.ANSWERS, LEVELS)
+        return new PartitionBreakdown(Happened.ANSWERS, LEVELS)
                 .of(happened.history(), List.of(cutOffN3()), List.of(events))
                 .get(0);
     }

@@ -52,12 +52,12 @@ class LiveRunTest {
     void outcomes_are_counted_as_the_history_grows_each_once() throws Exception {
         append(ended(EventType.INVOKE, 1, 0.1) + ended(EventType.OK, 1, 0.2) + ended(EventType.FAIL, 1, 0.3));
         assertThat(run.standing(now))
-                .extracting(Standing::ok, Standing::fail, Standing::info)
+                .extracting(RunStatus::ok, RunStatus::fail, RunStatus::info)
                 .containsExactly(1L, 1L, 0L);
         append(ended(EventType.INFO, 1, 1.5) + ended(EventType.OK, 2, 3.5));
-        Standing standing = run.standing(now);
+        RunStatus standing = run.standing(now);
         assertThat(standing)
-                .extracting(Standing::ok, Standing::fail, Standing::info)
+                .extracting(RunStatus::ok, RunStatus::fail, RunStatus::info)
                 .containsExactly(2L, 1L, 1L);
         assertThat(standing.rates().ok()).startsWith(1, 0, 0, 1, 0);
         assertThat(standing.rates().fail()).startsWith(1, 0, 0);
@@ -79,9 +79,9 @@ class LiveRunTest {
                 + ended(EventType.INVOKE, "\\\", :type :ok, :process 1, :time 5", 0.3)
                 + ended(EventType.OK, "\", :time 77000000000", 0.4)
                 + "no event at all\n{:index\n");
-        Standing standing = run.standing(now);
+        RunStatus standing = run.standing(now);
         assertThat(standing)
-                .extracting(Standing::ok, Standing::fail, Standing::info)
+                .extracting(RunStatus::ok, RunStatus::fail, RunStatus::info)
                 .containsExactly(1L, 0L, 0L);
         assertThat(standing.rates().ok()[0]).isEqualTo(1);
     }
@@ -90,7 +90,7 @@ class LiveRunTest {
     void the_counts_of_a_whole_run_are_its_historys() throws Exception {
         History history = StoredRuns.invalidHistory();
         HistoryWriter.write(history, folder.history());
-        Standing standing = run.standing(now);
+        RunStatus standing = run.standing(now);
         assertThat(standing.ok() + standing.fail() + standing.info())
                 .isEqualTo(history.events().stream()
                         .filter(event -> event.type() != EventType.INVOKE
@@ -117,20 +117,20 @@ class LiveRunTest {
         append(ended(EventType.OK, 1, 0.2));
         StoredRuns.faults(folder);
         Files.writeString(folder.log(), "one\n\u001b[31mtwo\u202e\n");
-        Standing standing = run.standing(now);
+        RunStatus standing = run.standing(now);
         assertThat(standing.state()).isEqualTo("running");
         assertThat(standing.elapsed()).isBetween(11.9, 12.1);
         assertThat(standing.of()).isEqualTo(30);
         assertThat(standing.test()).contains("etcd 3.4.23").contains("register").contains("seed 1");
-        assertThat(standing.faults()).extracting(Standing.Fault::name).containsExactly("F1", "F2");
-        assertThat(standing.faults()).extracting(Standing.Fault::state).containsOnly("past");
+        assertThat(standing.faults()).extracting(RunStatus.Fault::name).containsExactly("F1", "F2");
+        assertThat(standing.faults()).extracting(RunStatus.Fault::state).containsOnly("past");
         assertThat(standing.log()).containsExactly("one", "\\u001b[31mtwo\\u202e");
     }
 
     @Test
     void a_folder_that_nobody_writes_to_has_ended_and_one_with_a_verdict_is_judged() throws Exception {
         append(ended(EventType.OK, 1, 0.2));
-        Standing later = run.standing(now.plus(LiveRun.STILL_WRITTEN).plusSeconds(5));
+        RunStatus later = run.standing(now.plus(LiveRun.STILL_WRITTEN).plusSeconds(5));
         assertThat(later.state()).isEqualTo("ended");
         assertThat(later.phase()).contains("analyze");
         StoredRuns.faults(folder);
@@ -142,7 +142,7 @@ class LiveRunTest {
     @Test
     void a_run_whose_cluster_is_being_made_stands_before_its_beginning() throws Exception {
         Path early = Files.createDirectories(results.resolve("etcd-register/2026-11-22T15.40.00"));
-        Standing standing = new LiveRun(early).standing(Instant.now());
+        RunStatus standing = new LiveRun(early).standing(Instant.now());
         assertThat(standing.state()).isEqualTo("running");
         assertThat(standing.phase()).isEqualTo("starting the cluster");
         assertThat(standing.elapsed()).isNull();

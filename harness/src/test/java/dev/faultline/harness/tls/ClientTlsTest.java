@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.secret.Secrets;
-import dev.faultline.harness.tls.internal.Authority;
-import dev.faultline.harness.tls.internal.Issued;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
+import dev.faultline.harness.tls.internal.IssuedCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,13 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientTlsTest {
-    private static final Authority AUTHORITY = new Authority();
+    private static final CertificateAuthority AUTHORITY = new CertificateAuthority();
     private static final Node NODE = new Node("n1", "10.0.0.1", null);
 
     @TempDir
     Path folder;
 
-    private static void check(ClientTls tls, Issued server) throws CertificateException {
+    private static void check(ClientTls tls, IssuedCertificate server) throws CertificateException {
         tls.trust(NODE).checkServerTrusted(new X509Certificate[] {server.certificate()}, "UNKNOWN");
     }
 
@@ -50,7 +50,7 @@ class ClientTlsTest {
         "::1, ::2, false"
     })
     void a_certificate_must_have_the_expected_name(String listed, String expected, boolean accepted) {
-        Issued server = AUTHORITY.issue("subject", List.of(listed));
+        IssuedCertificate server = AUTHORITY.issue("subject", List.of(listed));
 
         Throwable refusal = catchThrowable(() -> check(AUTHORITY.trusted().expecting(expected), server));
 
@@ -65,8 +65,8 @@ class ClientTlsTest {
 
     @Test
     void a_certificate_that_has_expired_or_comes_from_another_authority_is_refused() {
-        Issued expired = AUTHORITY.issue("n1", List.of("n1"), Instant.EPOCH);
-        Issued foreign = new Authority().issue("n1", List.of("n1"));
+        IssuedCertificate expired = AUTHORITY.issue("n1", List.of("n1"), Instant.EPOCH);
+        IssuedCertificate foreign = new CertificateAuthority().issue("n1", List.of("n1"));
 
         assertThatThrownBy(() -> check(AUTHORITY.trusted(), expired))
                 .hasMessage("the server's certificate has expired");
@@ -75,7 +75,7 @@ class ClientTlsTest {
 
     @Test
     void keys_are_read_in_the_current_and_the_older_format_also_in_utf_16_and_are_masked() throws IOException {
-        Issued client = AUTHORITY.issue("client", List.of());
+        IssuedCertificate client = AUTHORITY.issue("client", List.of());
         Path certificate = Files.writeString(folder.resolve("both.pem"), client.certificatePem() + client.keyPem());
         String older = Base64.getMimeEncoder()
                 .encodeToString(PrivateKeyInfo.getInstance(client.key().getEncoded())

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.tls.internal.Authority;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
 import dev.faultline.harness.tls.internal.Handshake;
-import dev.faultline.harness.tls.internal.Issued;
-import dev.faultline.harness.tls.internal.Preamble;
+import dev.faultline.harness.tls.internal.IssuedCertificate;
+import dev.faultline.harness.tls.internal.StartTlsPreamble;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,11 +23,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class HandshakeTest {
-    private static final Authority AUTHORITY = new Authority();
+    private static final CertificateAuthority AUTHORITY = new CertificateAuthority();
     private static final Node NODE =
             new Node("n1", InetAddress.getLoopbackAddress().getHostAddress(), null);
 
-    private static Handshake with(Issued presented, Preamble preamble) throws IOException {
+    private static Handshake with(IssuedCertificate presented, StartTlsPreamble preamble) throws IOException {
         SSLSocketFactory sockets = AUTHORITY
                 .trusted()
                 .presenting(List.of(presented.certificate()), presented.key())
@@ -47,7 +47,7 @@ class HandshakeTest {
         }
     }
 
-    private static void greet(Socket client, Preamble preamble) throws IOException {
+    private static void greet(Socket client, StartTlsPreamble preamble) throws IOException {
         switch (preamble) {
             case POSTGRES -> {
                 assertThat(client.getInputStream().readNBytes(8)).asHexString().isEqualTo("0000000804D2162F");
@@ -63,10 +63,10 @@ class HandshakeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Preamble.class)
-    void it_proves_only_the_certificate_that_the_server_presents(Preamble preamble) throws IOException {
-        Issued old = AUTHORITY.issue("n1", List.of("n1"));
-        Issued renewed = AUTHORITY.issue("n1", List.of("n1"));
+    @EnumSource(StartTlsPreamble.class)
+    void it_proves_only_the_certificate_that_the_server_presents(StartTlsPreamble preamble) throws IOException {
+        IssuedCertificate old = AUTHORITY.issue("n1", List.of("n1"));
+        IssuedCertificate renewed = AUTHORITY.issue("n1", List.of("n1"));
 
         Handshake handshake = with(old, preamble);
 
@@ -78,11 +78,11 @@ class HandshakeTest {
 
     @Test
     void only_a_failure_because_of_the_date_proves_an_expiry() throws IOException {
-        Issued expired = AUTHORITY.issue("n1", List.of("n1"), Instant.EPOCH);
-        Issued misnamed = AUTHORITY.issue("n2", List.of("n2"));
+        IssuedCertificate expired = AUTHORITY.issue("n1", List.of("n1"), Instant.EPOCH);
+        IssuedCertificate misnamed = AUTHORITY.issue("n2", List.of("n2"));
 
-        Handshake late = with(expired, Preamble.NONE);
-        Handshake wrong = with(misnamed, Preamble.NONE);
+        Handshake late = with(expired, StartTlsPreamble.NONE);
+        Handshake wrong = with(misnamed, StartTlsPreamble.NONE);
 
         assertThat(late.rejectedAsExpired(expired)).as("%s", late).isTrue();
         assertThat(late.rejectedAsExpired(misnamed)).isFalse();

@@ -17,7 +17,7 @@ import dev.faultline.cli.internal.run.NightlyCommand;
 import dev.faultline.cli.internal.run.ReplayCommand;
 import dev.faultline.cli.internal.run.RunCommand;
 import dev.faultline.cli.internal.run.ShrinkCommand;
-import dev.faultline.cli.internal.selftest.TrialCommand;
+import dev.faultline.cli.internal.selftest.SelfTestCommand;
 import dev.faultline.cli.internal.setup.DoctorCommand;
 import dev.faultline.cli.internal.setup.InitCommand;
 import dev.faultline.cli.internal.setup.LintCommand;
@@ -64,7 +64,7 @@ final class CommandGroups {
                             TestCommand.class,
                             LintCommand.class,
                             VerifyCommand.class,
-                            TrialCommand.class,
+                            SelfTestCommand.class,
                             BenchCommand.class)));
 
     /** The commands that {@code --help} shows. */

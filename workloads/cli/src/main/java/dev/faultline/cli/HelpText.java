@@ -8,7 +8,7 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_PARAMETER_L
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.internal.Wrapping;
+import dev.faultline.harness.internal.LineWrapping;
 import dev.faultline.harness.objective.Figure;
 import java.util.ArrayList;
 import java.util.List;
@@ -197,7 +197,7 @@ final class HelpText {
     }
 
     private void wrap(String lead, String text, int indent) {
-        lines.addAll(Wrapping.lines(
+        lines.addAll(LineWrapping.lines(
                 lead, text.replace("%%", "%"), indent, command.usageMessage().width()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.internal.check.CheckCommand;
-import dev.faultline.cli.internal.check.PlainCheck;
+import dev.faultline.cli.internal.check.FastArgumentParser;
 import dev.faultline.cli.internal.console.ErrorReport;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.Logging;
@@ -53,8 +53,9 @@ public final class Main implements Runnable {
     static int execute(String... arguments) {
         Logging.forgetFile();
         try {
-            CheckCommand plain =
-                    isCheck(arguments) ? PlainCheck.parse(List.of(arguments).subList(1, arguments.length)) : null;
+            CheckCommand plain = isCheck(arguments)
+                    ? FastArgumentParser.parse(List.of(arguments).subList(1, arguments.length))
+                    : null;
             if (plain != null) {
                 return plain.call();
             }

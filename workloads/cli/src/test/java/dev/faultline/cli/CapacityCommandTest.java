@@ -3,7 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.capacity.internal.CapacityRecord;
-import dev.faultline.capacity.internal.Scenario;
+import dev.faultline.capacity.internal.ScenarioResult;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
@@ -42,7 +42,7 @@ class CapacityCommandTest {
                     .orElseThrow();
         }
         CapacityRecord record = Json.read(json, CapacityRecord.class);
-        assertThat(record.scenarios()).extracting(Scenario::title).containsExactly("healthy", "n3 down");
+        assertThat(record.scenarios()).extracting(ScenarioResult::title).containsExactly("healthy", "n3 down");
         assertThat(record.command()).contains(" capacity --system single-leader", "--seed 1", "--at-least 20");
         RunFolder run =
                 new RunFolder(json.resolveSibling(record.scenarios().get(1).run()));

@@ -3,8 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.kubernetes.internal.system.Description;
 import dev.faultline.kubernetes.internal.system.SettingsDraft;
+import dev.faultline.kubernetes.internal.system.SystemDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,8 +69,8 @@ class InitKubernetesTest {
         return Files.readString(SettingsDraft.write(folder, List.of()));
     }
 
-    private Description read() {
-        return Description.ofFiles(
+    private SystemDescription read() {
+        return SystemDescription.ofFiles(
                 folder, List.of(), List.of(), Optional.empty(), Map.of("POSTGRES_PASSWORD", "opensesame"));
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.cli.internal.run.FaultsCommand;
 import dev.faultline.cli.internal.run.RunCommand;
-import dev.faultline.cli.internal.selftest.TrialCommand;
+import dev.faultline.cli.internal.selftest.SelfTestCommand;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.systems.leader.SingleLeader;
@@ -124,7 +124,7 @@ class NamedValuesTest {
             assertThat(run.options.resolve(new Seed(1))).isNotNull();
         } else if (made instanceof FaultsCommand faults) {
             assertThat(faults.test()).isNotNull();
-        } else if (made instanceof TrialCommand trial) {
+        } else if (made instanceof SelfTestCommand trial) {
             assertThat(trial.chosen()).isEmpty();
         }
     }

@@ -3,8 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.harness.run.asked.AskedFile;
 import dev.faultline.harness.run.asked.AskedOperations;
+import dev.faultline.harness.run.asked.ScriptedOperationsFile;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
@@ -62,7 +62,7 @@ class ShrinkCommandTest {
 
     @Test
     void one_fault_and_a_few_operations_are_left() {
-        AskedOperations asked = AskedFile.read(small.asked(), 100).orElseThrow();
+        AskedOperations asked = ScriptedOperationsFile.read(small.asked(), 100).orElseThrow();
         assertThat(asked.load().size() + asked.last().size()).isBetween(2, 4);
         assertThat(told)
                 .anyMatch(

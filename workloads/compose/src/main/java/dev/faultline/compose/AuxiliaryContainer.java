@@ -3,7 +3,7 @@ package dev.faultline.compose;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.ExecCreateCmd;
-import dev.faultline.compose.internal.Program;
+import dev.faultline.compose.internal.ProcessSettings;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.HostSettings;
@@ -23,7 +23,7 @@ record AuxiliaryContainer(Service service, String project, int replica, Optional
 
     @Override
     public String name() {
-        return Placement.container(service, replica);
+        return ServicePlacement.container(service, replica);
     }
 
     @Override
@@ -33,7 +33,7 @@ record AuxiliaryContainer(Service service, String project, int replica, Optional
 
     @Override
     public HostSettings host() {
-        return Placement.host(project, service, replica);
+        return ServicePlacement.host(project, service, replica);
     }
 
     @Override
@@ -52,6 +52,6 @@ record AuxiliaryContainer(Service service, String project, int replica, Optional
 
     @Override
     public List<UnaryOperator<ExecCreateCmd>> postStart() {
-        return Program.postStart(service.at());
+        return ProcessSettings.postStart(service.at());
     }
 }

@@ -3,9 +3,9 @@ package dev.faultline.compose;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.faultline.compose.yaml.Setting;
-import dev.faultline.harness.tls.internal.Authority;
-import dev.faultline.harness.tls.internal.Issued;
-import dev.faultline.harness.tls.internal.Preamble;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
+import dev.faultline.harness.tls.internal.IssuedCertificate;
+import dev.faultline.harness.tls.internal.StartTlsPreamble;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +32,7 @@ record CertificateFiles(
         Optional<Long> owner,
         List<String> names,
         List<Integer> ports,
-        Preamble preamble,
+        StartTlsPreamble preamble,
         Reload reload) {
 
     private static final List<String> KEYS =
@@ -75,7 +75,7 @@ record CertificateFiles(
                 entry.get("owner", id -> id.number(0, Integer.MAX_VALUE)),
                 each(entry, "names").map(CertificateFiles::name).toList(),
                 each(entry, "ports").map(port -> (int) port.number(1, 65_535)).toList(),
-                entry.get("protocol", CertificateFiles::preamble).orElse(Preamble.NONE),
+                entry.get("protocol", CertificateFiles::preamble).orElse(StartTlsPreamble.NONE),
                 entry.get("reload", Reload::of).orElse(Reload.NONE));
     }
 
@@ -97,13 +97,13 @@ record CertificateFiles(
         return name.text();
     }
 
-    private static Preamble preamble(Setting protocol) {
+    private static StartTlsPreamble preamble(Setting protocol) {
         String word = protocol.oneOf("tls", "postgres", "mysql", "nats");
-        return word.equals("tls") ? Preamble.NONE : Preamble.valueOf(word.toUpperCase(Locale.ROOT));
+        return word.equals("tls") ? StartTlsPreamble.NONE : StartTlsPreamble.valueOf(word.toUpperCase(Locale.ROOT));
     }
 
     /** The files as a tar archive. It is built in memory, so that the key is never on this machine's disk. */
-    byte[] archive(Authority authority, Issued issued) {
+    byte[] archive(CertificateAuthority authority, IssuedCertificate issued) {
         Map<String, String> files = new LinkedHashMap<>();
         caFile.ifPresent(file -> files.put(file, authority.pem()));
         files.put(certFile, issued.certificatePem());

@@ -3,7 +3,7 @@ package dev.faultline.compose;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.Ports;
-import dev.faultline.harness.tls.internal.Authority;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param byService the files of each service that gets any
  */
-record CertificateSettings(Authority authority, Map<String, CertificateFiles> byService) {
+record CertificateSettings(CertificateAuthority authority, Map<String, CertificateFiles> byService) {
 
     static final String KEY = "certificates";
 
@@ -34,7 +34,7 @@ record CertificateSettings(Authority authority, Map<String, CertificateFiles> by
                 }
             }
         }
-        return new CertificateSettings(new Authority(), byService);
+        return new CertificateSettings(new CertificateAuthority(), byService);
     }
 
     private static List<Setting> entries(Setting setting) {

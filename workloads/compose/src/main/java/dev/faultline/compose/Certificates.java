@@ -12,11 +12,11 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.tls.ClientTls;
-import dev.faultline.harness.tls.internal.Authority;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
 import dev.faultline.harness.tls.internal.HasCertificates;
-import dev.faultline.harness.tls.internal.Issued;
+import dev.faultline.harness.tls.internal.IssuedCertificate;
 import dev.faultline.harness.tls.internal.NodeCertificates;
-import dev.faultline.harness.tls.internal.Preamble;
+import dev.faultline.harness.tls.internal.StartTlsPreamble;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ final class Certificates implements HasCertificates, NodeCertificates {
     private static final List<String> LOCAL = List.of("localhost", "127.0.0.1");
 
     private final CertificateSettings settings;
-    private final Placement places;
+    private final ServicePlacement places;
     private final ClientTls client;
     private final Map<Node, Container> containers = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -45,7 +45,7 @@ final class Certificates implements HasCertificates, NodeCertificates {
     private record Container(
             DockerClient engine, String id, String name, Service service, HostSettings host, List<String> addresses) {}
 
-    Certificates(CertificateSettings settings, Placement places) {
+    Certificates(CertificateSettings settings, ServicePlacement places) {
         this.settings = settings;
         this.places = places;
         this.client = settings.authority().client("");
@@ -67,23 +67,23 @@ final class Certificates implements HasCertificates, NodeCertificates {
 
     private void fill(Container container) {
         if (settings.files(container.service()).isPresent()) {
-            install(container, Clock.system().wall().plus(Authority.VALIDITY));
+            install(container, Clock.system().wall().plus(CertificateAuthority.VALIDITY));
         }
     }
 
     @Override
-    public Issued install(Node node, Cluster cluster, Instant notAfter) {
+    public IssuedCertificate install(Node node, Cluster cluster, Instant notAfter) {
         return install(Objects.requireNonNull(containers.get(node)), notAfter);
     }
 
-    private Issued install(Container container, Instant notAfter) {
+    private IssuedCertificate install(Container container, Instant notAfter) {
         CertificateFiles files = settings.files(container.service()).orElseThrow();
         HostSettings host = container.host();
         List<String> names = Stream.of(
                         host.aliases(), List.of(host.hostname()), container.addresses(), LOCAL, files.names())
                 .flatMap(List::stream)
                 .toList();
-        Issued issued = settings.authority().issue(container.name(), names, notAfter);
+        IssuedCertificate issued = settings.authority().issue(container.name(), names, notAfter);
         try {
             container
                     .engine()
@@ -134,7 +134,7 @@ final class Certificates implements HasCertificates, NodeCertificates {
     }
 
     @Override
-    public Preamble preamble(String node) {
+    public StartTlsPreamble preamble(String node) {
         return files(node).orElseThrow().preamble();
     }
 

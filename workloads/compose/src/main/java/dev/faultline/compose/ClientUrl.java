@@ -1,7 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.clients.Login;
-import dev.faultline.compose.internal.init.OpenPath;
+import dev.faultline.compose.internal.init.UnresolvedProbePath;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.secret.Secret;
 import java.util.Comparator;
@@ -25,7 +25,7 @@ record ClientUrl(@Nullable Object client, Login login) {
     static ClientUrl of(Setting section, FileSecrets secrets) {
         Object client = DeclaredChecks.replaceClient(section)
                 ? null
-                : OpenPath.filled(section.need("client").plain(), section.need("client"));
+                : UnresolvedProbePath.filled(section.need("client").plain(), section.need("client"));
         Login given = LoginSettings.of(section, secrets);
         Matcher before = BEFORE_PASSWORD.matcher(client instanceof String text ? text : "");
         if (given.password().isPresent() || !before.find()) {

@@ -1,6 +1,6 @@
 package dev.faultline.compose;
 
-import dev.faultline.clients.internal.PortClients;
+import dev.faultline.clients.internal.OwnLoadClients;
 import dev.faultline.compose.internal.AssertionsSetting;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.DeclaredTest;
@@ -17,7 +17,7 @@ import dev.faultline.harness.image.BackupCommands;
 import dev.faultline.harness.image.Systems;
 import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.option.Option;
-import dev.faultline.harness.run.internal.assertions.Assertions;
+import dev.faultline.harness.run.internal.assertions.AssertionSettings;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.system.Origin;
@@ -133,8 +133,8 @@ public final class ComposeSystem {
     /** The names of the file's containers in its order, such as {@code app} and, for a second replica, {@code app-2}. */
     public static List<String> containers(Path path, String word, Map<String, String> environment) {
         return ComposeFile.read(SourceFiles.of(path, word, environment), environment).services().values().stream()
-                .flatMap(service ->
-                        IntStream.rangeClosed(1, service.replicas()).mapToObj(n -> Placement.container(service, n)))
+                .flatMap(service -> IntStream.rangeClosed(1, service.replicas())
+                        .mapToObj(n -> ServicePlacement.container(service, n)))
                 .toList();
     }
 
@@ -148,7 +148,7 @@ public final class ComposeSystem {
             Map<String, String> environment,
             BiFunction<String, Ports, Ports> reachable,
             BiFunction<String, Ports, Ports> awaited) {
-        Optional<Assertions> assertions = written.top()
+        Optional<AssertionSettings> assertions = written.top()
                 .get(ComposeFile.SECTION)
                 .flatMap(section ->
                         AssertionsSetting.of(section, written.services().keySet()));
@@ -168,10 +168,10 @@ public final class ComposeSystem {
         if (settings.client().offered() instanceof TakesOperations) {
             environment.forEach(Secrets::addSetting); // a client program inherits all of it, and may print it
         }
-        Placement places = placement(file, settings, reachable);
+        ServicePlacement places = placement(file, settings, reachable);
         Optional<Certificates> certificates = settings.certificates().map(given -> new Certificates(given, places));
         Startup startup = new Startup(file, settings, placement(file, settings, awaited), certificates);
-        Function<Node, Guest> guests = node -> new ServiceGuest(places.on(node), node, certificates);
+        Function<Node, Guest> guests = node -> new ServiceContainer(places.on(node), node, certificates);
         Systems systems = builder(file.project().name(), settings, guests)
                 .members(places::member)
                 .nodes(places.range())
@@ -187,7 +187,7 @@ public final class ComposeSystem {
                         MonitoringSetting.of(file.top().need(ComposeFile.SECTION)),
                         PortableFile.of(file, sources, secrets, variables).asFile(),
                         auxiliaries(file, settings)));
-        assertions.ifPresent(given -> systems.client(Assertions.Source.class, () -> given));
+        assertions.ifPresent(given -> systems.client(AssertionSettings.Source.class, () -> given));
         certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
         backup(file, settings).ifPresent(systems::backup);
         return new Described(systems.build(), file.missing());
@@ -211,11 +211,11 @@ public final class ComposeSystem {
                 .toList();
     }
 
-    private static Placement placement(
+    private static ServicePlacement placement(
             ComposeFile file, FaultlineSection settings, BiFunction<String, Ports, Ports> change) {
         Map<String, Ports> ports = new LinkedHashMap<>(settings.ports());
         ports.replaceAll(change);
-        return new Placement(file.project().name(), settings.nodes(), ports);
+        return new ServicePlacement(file.project().name(), settings.nodes(), ports);
     }
 
     /** A builder with those settings of the section that do not depend on what runs the containers. */
@@ -233,7 +233,7 @@ public final class ComposeSystem {
             systems.client(HasChecks.class, settings.checks());
         }
         if (settings.checks().lacksClient()) {
-            systems.usualRate(PortClients.RATE);
+            systems.usualRate(OwnLoadClients.RATE);
         }
         settings.limits().start().ifPresent(systems::startsWithin);
         settings.limits().restart().ifPresent(systems::restartsWithin);
@@ -255,8 +255,8 @@ public final class ComposeSystem {
 
     private static Optional<BackupCommands> backup(ComposeFile file, FaultlineSection settings) {
         List<String> containers = settings.nodes().stream()
-                .flatMap(service ->
-                        IntStream.rangeClosed(1, service.replicas()).mapToObj(n -> Placement.container(service, n)))
+                .flatMap(service -> IntStream.rangeClosed(1, service.replicas())
+                        .mapToObj(n -> ServicePlacement.container(service, n)))
                 .toList();
         List<String> groups =
                 settings.grouped() ? settings.groups().stream().map(Group::name).toList() : List.of();

@@ -2,7 +2,7 @@ package dev.faultline.compose;
 
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.fault.internal.NamedOnly;
+import dev.faultline.harness.fault.internal.OptInKinds;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.Action.Step;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ record DeclaredActions(boolean hasLeader, Path directory) {
     private Action action(Setting entry) {
         entry.allow(KEYS);
         if (Faults.find(entry.name())
-                .filter(kind -> !NamedOnly.KINDS.contains(kind))
+                .filter(kind -> !OptInKinds.KINDS.contains(kind))
                 .isPresent()) {
             throw entry.wrong("is the name of a kind of fault; choose another name");
         }

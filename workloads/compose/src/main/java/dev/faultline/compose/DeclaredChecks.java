@@ -48,7 +48,7 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, LoadCommand> loads, b
 
     /** Refuses a script that sets a variable, or gets it from Faultline, which Compose has replaced with nothing. */
     static void requireOwnVariables(Setting top, Optional<Setting> written, Set<String> missing) {
-        TextValue.map(top, written, value -> {
+        SecretCandidate.map(top, written, value -> {
             String script = value.setting().text();
             boolean isScript =
                     value.path().indexOf(ComposeFile.SECTION) == 0 && !Collections.disjoint(value.path(), SCRIPTS);

@@ -4,7 +4,7 @@ import dev.faultline.clients.ClientKind;
 import dev.faultline.clients.ClientKinds;
 import dev.faultline.clients.Login;
 import dev.faultline.clients.command.Command;
-import dev.faultline.clients.internal.PortClients;
+import dev.faultline.clients.internal.OwnLoadClients;
 import dev.faultline.compose.internal.AssertionsSetting;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.DeclaredTest;
@@ -171,7 +171,7 @@ record FaultlineSection(
 
     private static ClientKind client(Setting section, Supplier<ClientKind> declared) {
         if (DeclaredChecks.replaceClient(section)) {
-            return new ClientKind(Set.of(TakesOperations.class), new PortClients(), List.of());
+            return new ClientKind(Set.of(TakesOperations.class), new OwnLoadClients(), List.of());
         }
         Setting client = section.need("client");
         ClientKind kind;

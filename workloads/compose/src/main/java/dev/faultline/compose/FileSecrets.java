@@ -62,7 +62,7 @@ final class FileSecrets {
                     .get("image", Setting::text)
                     .ifPresent(image -> found.names.addAll(List.of(image.split("[/:@]"))));
         }
-        TextValue.map(file.top(), found.written, found::search);
+        SecretCandidate.map(file.top(), found.written, found::search);
         file.services()
                 .values()
                 .forEach(service -> Environment.variables(service.at()).forEach(found::inContainer));
@@ -81,7 +81,7 @@ final class FileSecrets {
         }
     }
 
-    private String search(TextValue scalar) {
+    private String search(SecretCandidate scalar) {
         String text = scalar.setting().text();
         for (Secret.Found found : scalar.secretsIn(text)) {
             String value = found.secret().value();
@@ -209,8 +209,8 @@ final class FileSecrets {
      * @param change gets each text and its masked form, and returns what the result has in its place
      */
     @Nullable
-    Object masked(Setting top, Set<String> hidden, BiFunction<TextValue, String, String> change) {
-        return TextValue.map(top, written, scalar -> {
+    Object masked(Setting top, Set<String> hidden, BiFunction<SecretCandidate, String, String> change) {
+        return SecretCandidate.map(top, written, scalar -> {
             Map<String, String> known = scalar.setting().project().variables();
             String text = scalar.with(
                     name -> variables.containsKey(name) || hidden.contains(name) ? Secrets.MASK : known.get(name));

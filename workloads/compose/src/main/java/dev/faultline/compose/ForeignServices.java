@@ -6,8 +6,8 @@ import dev.faultline.compose.internal.CommandProbe;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
-import dev.faultline.compose.internal.init.Draft;
-import dev.faultline.compose.internal.init.Observer;
+import dev.faultline.compose.internal.init.SectionDraft;
+import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.Variables;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  */
 public final class ForeignServices {
     /** In the text for {@link #draft}, this label of a service lists its directories on persistent volumes. */
-    public static final String CLAIMS = Draft.CLAIMS;
+    public static final String CLAIMS = SectionDraft.CLAIMS;
 
     /** These settings need containers that Faultline itself creates. */
     private static final List<String> UNSUPPORTED =
@@ -53,7 +53,7 @@ public final class ForeignServices {
     private final ComposeFile file;
     private final FileSecrets secrets;
     private final FaultlineSection settings;
-    private final Placement places;
+    private final ServicePlacement places;
     private final List<Topology.Member> members = new ArrayList<>();
 
     /**
@@ -104,7 +104,7 @@ public final class ForeignServices {
         if (settings.client().offered() instanceof TakesOperations) {
             project.variables().forEach(Secrets::addSetting); // a client program inherits them, and may print them
         }
-        places = new Placement(project.name(), settings.nodes(), settings.ports());
+        places = new ServicePlacement(project.name(), settings.nodes(), settings.ports());
         outlines.stream()
                 .filter(outline -> settings.nodes().stream().map(Service::name).anyMatch(outline.name()::equals))
                 .flatMap(outline -> outline.replicas().stream())
@@ -150,13 +150,13 @@ public final class ForeignServices {
      */
     public static String draft(String compose, String copyable, Project project) {
         Setting top = YamlFile.parse(compose, project.name(), project, text -> text);
-        return Draft.of(ComposeFile.services(top, project).values(), top, top, copyable);
+        return SectionDraft.of(ComposeFile.services(top, project).values(), top, top, copyable);
     }
 
     /** Like {@link #draft}, but returns an observer that derives the settings from the running services. */
-    public static Observer observer(String compose, String copyable, Project project, List<String> paths) {
+    public static StackObserver observer(String compose, String copyable, Project project, List<String> paths) {
         Setting top = YamlFile.parse(compose, project.name(), project, text -> text);
-        return new Observer(ComposeFile.services(top, project).values(), top, top, copyable, paths);
+        return new StackObserver(ComposeFile.services(top, project).values(), top, top, copyable, paths);
     }
 
     private static Setting services(List<Outline> outlines, Project project) {

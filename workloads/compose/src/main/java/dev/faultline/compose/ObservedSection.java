@@ -1,6 +1,6 @@
 package dev.faultline.compose;
 
-import dev.faultline.compose.internal.init.Observer;
+import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.harness.cluster.Ports;
@@ -24,7 +24,7 @@ public final class ObservedSection {
     private final Map<String, String> environment;
     private final SourceFiles sources;
     private final ComposeFile file;
-    private final Observer observer;
+    private final StackObserver observer;
 
     /**
      * Reads the file, but starts nothing.
@@ -37,7 +37,7 @@ public final class ObservedSection {
         this.environment = environment;
         this.sources = SourceFiles.of(path, path.toString(), environment);
         this.file = ComposeFile.read(sources, environment);
-        this.observer = new Observer(
+        this.observer = new StackObserver(
                 file.services().values(),
                 file.top(),
                 Section.written(sources, file),
@@ -45,7 +45,7 @@ public final class ObservedSection {
                 paths);
     }
 
-    public Observer observer() {
+    public StackObserver observer() {
         return observer;
     }
 

@@ -78,7 +78,7 @@ final class PortableFile {
                         part.name().equals("build") && part.hasEntries() ? part.withDefault("context", ".") : part);
     }
 
-    private String rewritten(TextValue value, String masked) {
+    private String rewritten(SecretCandidate value, String masked) {
         String text = value.setting().text();
         return masked.equals(text) ? escaped(withRelativePaths(value)) : withVariables(text, masked);
     }
@@ -107,7 +107,7 @@ final class PortableFile {
         return result.toString();
     }
 
-    private String withRelativePaths(TextValue value) {
+    private String withRelativePaths(SecretCandidate value) {
         String key = String.join("/", value.path());
         String text = value.setting().text();
         if (key.startsWith("services/")
@@ -137,7 +137,7 @@ final class PortableFile {
                 .anyMatch(volume -> volume.name().equals(name));
     }
 
-    private String inCommand(TextValue value, String word) {
+    private String inCommand(SecretCandidate value, String word) {
         Optional<Path> path = existing(value, word)
                 .filter(found -> Files.isRegularFile(found)
                         || word.contains("/")
@@ -149,7 +149,7 @@ final class PortableFile {
     }
 
     /** Notes a path, and returns it relative to the project. */
-    private String moved(TextValue value, String written) {
+    private String moved(SecretCandidate value, String written) {
         Optional<String> path = existing(value, written)
                 .filter(found -> found.startsWith(directory)
                         || !OF_MACHINE.matcher(written).matches())
@@ -158,7 +158,7 @@ final class PortableFile {
         return path.orElse(written);
     }
 
-    private static Optional<Path> existing(TextValue value, String written) {
+    private static Optional<Path> existing(SecretCandidate value, String written) {
         try {
             return Optional.of(value.setting().project().path(written))
                     .filter(path -> !written.isEmpty() && (Files.isRegularFile(path) || Files.isDirectory(path)));

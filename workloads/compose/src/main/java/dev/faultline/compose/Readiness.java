@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** A node serves when its port, if it has one, is open and its health check passes. This check starts nothing. */
 final class Readiness implements Check.Probe {
-    private final Placement places;
+    private final ServicePlacement places;
     private final Map<Node, WeakReference<Cluster>> clusters = new ConcurrentHashMap<>();
 
-    Readiness(Placement places) {
+    Readiness(ServicePlacement places) {
         this.places = places;
     }
 

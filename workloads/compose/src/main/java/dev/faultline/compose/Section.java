@@ -1,6 +1,6 @@
 package dev.faultline.compose;
 
-import dev.faultline.compose.internal.init.Draft;
+import dev.faultline.compose.internal.init.SectionDraft;
 import dev.faultline.compose.internal.init.UnclearStackException;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
@@ -99,7 +99,8 @@ public final class Section {
                     "  # Guess: all settings below, because files are missing. Supply them, delete this section and run init again.\n";
         }
         return ComposeFile.SECTION + ":\n" + toDo + leftOut(file)
-                + Draft.of(file.services().values(), file.top(), written(sources, file), WrittenText.of(path, name));
+                + SectionDraft.of(
+                        file.services().values(), file.top(), written(sources, file), WrittenText.of(path, name));
     }
 
     /** The section with the gap before it, and with the indentation and the line breaks of the text that it follows. */

@@ -16,13 +16,13 @@ final class SetupSteps {
     private static final Duration COMMAND = Duration.ofSeconds(60);
 
     private final FaultlineSection settings;
-    private final Placement places;
+    private final ServicePlacement places;
     /** The positions of the steps that have succeeded. */
     private final Set<Integer> done = ConcurrentHashMap.newKeySet();
 
     private volatile Optional<String> failure = Optional.empty();
 
-    SetupSteps(FaultlineSection settings, Placement places) {
+    SetupSteps(FaultlineSection settings, ServicePlacement places) {
         this.settings = settings;
         this.places = places;
     }
@@ -64,7 +64,7 @@ final class SetupSteps {
     }
 
     /** Runs a step's command on the first of its nodes. */
-    static void runCommand(SetupStep once, Cluster cluster, Placement places, FaultlineSection settings) {
+    static void runCommand(SetupStep once, Cluster cluster, ServicePlacement places, FaultlineSection settings) {
         Node first = first(once, cluster, places);
         Duration limit = settings.limits().start().orElse(COMMAND);
         Shell.Result result = Guests.of(cluster).exec(first, limit, once.command());
@@ -73,7 +73,7 @@ final class SetupSteps {
         }
     }
 
-    private static Node first(SetupStep once, Cluster cluster, Placement places) {
+    private static Node first(SetupStep once, Cluster cluster, ServicePlacement places) {
         return cluster.nodes().stream()
                 .filter(node -> once.among().contains(places.on(node)))
                 .findFirst()

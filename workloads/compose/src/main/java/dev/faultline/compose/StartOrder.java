@@ -33,7 +33,7 @@ final class StartOrder implements Before {
 
     private final ComposeFile file;
     private final FaultlineSection settings;
-    private final Placement places;
+    private final ServicePlacement places;
     private final Optional<Certificates> certificates;
     private final Readiness readiness;
     private final DependencyWaits conditions;
@@ -52,7 +52,7 @@ final class StartOrder implements Before {
     StartOrder(
             ComposeFile file,
             FaultlineSection settings,
-            Placement places,
+            ServicePlacement places,
             Optional<Certificates> certificates,
             Readiness readiness,
             DependencyWaits conditions) {

@@ -18,14 +18,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class Startup implements Once {
     private final FaultlineSection settings;
-    private final Placement places;
+    private final ServicePlacement places;
     private final Readiness readiness;
     private final StartOrder order;
     private final Map<Cluster, Progress> progress = Collections.synchronizedMap(new WeakHashMap<>());
 
     private record Progress(SetupSteps steps, AtomicBoolean advancing, AtomicBoolean finished) {}
 
-    Startup(ComposeFile file, FaultlineSection settings, Placement places, Optional<Certificates> certificates) {
+    Startup(ComposeFile file, FaultlineSection settings, ServicePlacement places, Optional<Certificates> certificates) {
         this.settings = settings;
         this.places = places;
         this.readiness = new Readiness(places);

@@ -3,7 +3,7 @@ package dev.faultline.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.harness.run.internal.assertions.Assertions;
+import dev.faultline.harness.run.internal.assertions.AssertionSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +18,12 @@ class AssertionsSettingTest {
     @TempDir
     Path folder;
 
-    private Assertions read(String setting) throws IOException {
+    private AssertionSettings read(String setting) throws IOException {
         Path file = Files.writeString(folder.resolve("compose.yaml"), """
             services: {app: {image: acme/app, expose: [80]}}
             x-faultline: {client: [cat], assertions: %s}
             """.formatted(setting));
-        return ((Assertions.Source)
+        return ((AssertionSettings.Source)
                         ComposeSystem.read(file, "compose.yaml", Map.of()).system())
                 .assertions();
     }
@@ -32,9 +32,10 @@ class AssertionsSettingTest {
     void the_services_stand_alone_or_beside_what_is_required() throws IOException {
         List<String> app = List.of("app");
 
-        assertThat(read("[app]")).isEqualTo(new Assertions(app, List.of(), false));
-        assertThat(read("{in: app, require: all}")).isEqualTo(new Assertions(app, List.of(), true));
-        assertThat(read("{in: app, require: [a retry]}")).isEqualTo(new Assertions(app, List.of("a retry"), false));
+        assertThat(read("[app]")).isEqualTo(new AssertionSettings(app, List.of(), false));
+        assertThat(read("{in: app, require: all}")).isEqualTo(new AssertionSettings(app, List.of(), true));
+        assertThat(read("{in: app, require: [a retry]}"))
+                .isEqualTo(new AssertionSettings(app, List.of("a retry"), false));
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.faultline.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.compose.internal.init.OpenPath;
+import dev.faultline.compose.internal.init.UnresolvedProbePath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -42,7 +42,7 @@ class InitProbeTest extends SmallProject {
         assertThatThrownBy(() -> ComposeSystem.read(file, "compose.yaml", Map.of()))
                 .hasMessageContaining("x-faultline.client: replace {path} with a path that answers a GET");
 
-        OpenPath.settle(file, "/up");
+        UnresolvedProbePath.settle(file, "/up");
 
         assertThat(file).content().contains("client: http://{host}:{port}/up\n").doesNotContain("replace {path}");
         assertThat(ComposeSystem.read(file, "compose.yaml", Map.of())).isNotNull();

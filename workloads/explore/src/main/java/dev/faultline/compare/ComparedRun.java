@@ -14,7 +14,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -85,13 +85,13 @@ record ComparedRun(
 
     /** This run with only the metrics of the episodes that have a fault of this kind. */
     ComparedRun under(String kind) {
-        List<Window> some = Episode.of(faults).stream()
-                .map(Episode::faults)
+        List<Window> some = FaultEpisode.of(faults).stream()
+                .map(FaultEpisode::faults)
                 .filter(episode ->
                         episode.stream().anyMatch(fault -> fault.kind().equals(kind)))
                 .flatMap(List::stream)
                 .toList();
-        List<FaultFigures> theirs = Episode.of(some).stream()
+        List<FaultFigures> theirs = FaultEpisode.of(some).stream()
                 .flatMap(episode -> Stream.ofNullable(metrics.of(episode.name())))
                 .toList();
         MetricsRecord part =

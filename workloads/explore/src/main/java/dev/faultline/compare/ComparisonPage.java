@@ -22,8 +22,9 @@ import java.util.stream.Stream;
  * @param folder the page's directory, to which its links are relative
  */
 record ComparisonPage(List<ComparedSystem> systems, String command, Path folder) {
-    private static final List<Measure> OF_KINDS = List.of(Measure.RECOVERY, Measure.SERVED);
-    private static final List<Measure> OF_RUNS = List.of(Measure.RECOVERY, Measure.LOST, Measure.P99_ALL);
+    private static final List<ComparedMetric> OF_KINDS = List.of(ComparedMetric.RECOVERY, ComparedMetric.SERVED);
+    private static final List<ComparedMetric> OF_RUNS =
+            List.of(ComparedMetric.RECOVERY, ComparedMetric.LOST, ComparedMetric.P99_ALL);
     private static final int SENTENCE_CHARS = 240;
     private static final int FAULTS_CHARS = 400;
 
@@ -68,7 +69,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
                         .forEach((verdict, count) -> sign(html.open("div", "class", "strong"), verdict)
                                 .text(system.howOften(count))
                                 .close()));
-        for (Measure measure : Measure.rowsFor(systems)) {
+        for (ComparedMetric measure : ComparedMetric.rowsFor(systems)) {
             row(html, measure.title, system -> value(html, measure.of(system.runs())));
         }
         html.close().close();
@@ -79,7 +80,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
                 reason(html, run).close();
             }
         }
-        Differences.of(systems).forEach(difference -> html.leaf("p", difference, "class", "small unsure"));
+        SetupDifferences.of(systems).forEach(difference -> html.leaf("p", difference, "class", "small unsure"));
         html.close();
     }
 
@@ -96,7 +97,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
         }
         columns(html, "By kind of fault");
         for (String kind : kinds) {
-            for (Measure measure : OF_KINDS) {
+            for (ComparedMetric measure : OF_KINDS) {
                 row(html, kind + ": " + measure.title, system -> value(html, measure.of(system.under(kind))));
             }
         }
@@ -128,7 +129,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
         reason(html.open("td", "class", "rs", "data-l", "report"), run)
                 .leaf("small", Shown.cut(faults, FAULTS_CHARS))
                 .close();
-        for (Measure measure : OF_RUNS) {
+        for (ComparedMetric measure : OF_RUNS) {
             value(html.open("td", "class", "n", "data-l", measure.title), measure.of(List.of(run)));
             html.close();
         }
@@ -144,7 +145,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
 
     private void terms(Html html) {
         html.open("section").leaf("h2", "What the metrics mean");
-        for (Measure measure : Measure.rowsFor(systems)) {
+        for (ComparedMetric measure : ComparedMetric.rowsFor(systems)) {
             html.open("p", "class", "q small")
                     .leaf("b", measure.title)
                     .text(": " + measure.meaning)
@@ -184,7 +185,7 @@ record ComparisonPage(List<ComparedSystem> systems, String command, Path folder)
         html.close();
     }
 
-    private static void value(Html html, Measure.Cell cell) {
+    private static void value(Html html, ComparedMetric.Cell cell) {
         html.text(cell.figure());
         cell.lines().forEach(line -> html.leaf("small", line));
     }

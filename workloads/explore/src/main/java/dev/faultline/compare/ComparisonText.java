@@ -17,7 +17,7 @@ final class ComparisonText {
         rows.add(row("", systems, ComparedSystem::name));
         rows.add(row("cluster", systems, ComparedSystem::cluster));
         rows.add(row("verdict", systems, ComparedSystem::verdictsInWords));
-        for (Measure measure : Measure.rowsFor(systems)) {
+        for (ComparedMetric measure : ComparedMetric.rowsFor(systems)) {
             rows.add(row(
                     measure.title, systems, system -> measure.of(system.runs()).figure()));
             for (int below : List.of(0, 1)) {
@@ -43,7 +43,7 @@ final class ComparisonText {
                     .forEach(run -> lines.add(run.verdict().toUpperCase(Locale.ROOT) + "  " + system.name() + ", seed "
                             + run.seed() + ": " + run.sentence()));
         }
-        lines.addAll(Differences.of(systems));
+        lines.addAll(SetupDifferences.of(systems));
         return lines;
     }
 

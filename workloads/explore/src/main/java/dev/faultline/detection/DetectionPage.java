@@ -8,7 +8,7 @@ import dev.faultline.detection.DetectionRecord.Repair;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.PlainPage;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.VerdictKind;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class DetectionPage {
     }
 
     private void draw(Html html) {
-        Prose.note(
+        VerdictProse.note(
                 html,
                 Figures.count(record.nodes()) + " simulated nodes in a gossip cluster, "
                         + Figures.count(record.minutes()) + " virtual minutes per setting, seed " + record.seed()
@@ -59,19 +59,19 @@ public final class DetectionPage {
                         + " hour. The horizontal axis shows how long a crash goes unnoticed. A detector with a"
                         + " shorter timeout notices crashes sooner, but suspects healthy nodes more often. Network"
                         + " conditions shift this trade-off.");
-        TradeOff.legend(html);
+        TradeOffPlot.legend(html);
         html.open(
                 "div",
                 "style",
                 "display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,440px),1fr));gap:20px");
-        for (Trouble disturbance : Trouble.values()) {
+        for (Disturbance disturbance : Disturbance.values()) {
             List<Detected> points = record.detected().stream()
                     .filter(each -> each.trouble().equals(disturbance.title))
                     .toList();
             html.open("div")
                     .leaf("h3", capital(disturbance.title))
                     .leaf("p", capital(disturbance.explained) + ".", "class", "q small");
-            TradeOff.draw(html, points);
+            TradeOffPlot.draw(html, points);
             html.close();
         }
         html.close().close();
@@ -206,7 +206,7 @@ public final class DetectionPage {
         html.open("section", "id", "balancing").leaf("h2", "Client-side load balancing");
         html.leaf(
                 "p",
-                "A client chooses a node for each of " + Balancing.READS_PER_SECOND
+                "A client chooses a node for each of " + BalancingExperiment.READS_PER_SECOND
                         + " quorum reads per second. When its connection breaks, or after "
                         + Figures.duration(BalancingClient.TIMEOUT_NANOS)
                         + " of silence, it retries on another node and avoids the first for "

@@ -46,18 +46,18 @@ public final class DetectionTrial {
     public DetectionRecord run() {
         long began = clock.nanos();
         List<Supplier<Detected>> settings = new ArrayList<>();
-        for (Trouble disturbance : Trouble.values()) {
-            for (Setting setting : Setting.all()) {
-                settings.add(() -> Detection.measure(seed, NODES, minutes, disturbance, setting));
+        for (Disturbance disturbance : Disturbance.values()) {
+            for (DetectorSetting setting : DetectorSetting.all()) {
+                settings.add(() -> DetectionExperiment.measure(seed, NODES, minutes, disturbance, setting));
             }
         }
         List<Detected> detected = all(settings);
         progress.accept(
                 "measured " + settings.size() + " settings of the detector, " + minutes + " virtual minutes each");
 
-        List<Reliability> reliabilities = all(Arrays.stream(Failures.values())
-                .<Supplier<Reliability>>map(
-                        failures -> () -> new Reliability(seed, NODES, RELIABILITY_FACTOR * minutes, failures))
+        List<ReliabilityExperiment> reliabilities = all(Arrays.stream(FailureModel.values())
+                .<Supplier<ReliabilityExperiment>>map(failures ->
+                        () -> new ReliabilityExperiment(seed, NODES, RELIABILITY_FACTOR * minutes, failures))
                 .toList());
         List<Formula> formulas = new ArrayList<>();
         int count = reliabilities.get(0).formulas().size();
@@ -68,8 +68,9 @@ public final class DetectionTrial {
                 + " virtual minutes each");
 
         List<Supplier<Convergence>> spreads = new ArrayList<>();
-        for (List<String> kind : Spread.kinds()) {
-            SIZES.forEach(size -> spreads.add(() -> Spread.measure(seed, kind.get(0), kind.get(1), size)));
+        for (List<String> kind : DisseminationExperiment.kinds()) {
+            SIZES.forEach(
+                    size -> spreads.add(() -> DisseminationExperiment.measure(seed, kind.get(0), kind.get(1), size)));
         }
         List<Convergence> convergence = all(spreads);
         progress.accept("measured how fast gossip spreads among up to " + SIZES.get(SIZES.size() - 1) + " nodes");
@@ -90,9 +91,9 @@ public final class DetectionTrial {
 
     private List<Balanced> balanced() {
         List<Supplier<Balanced>> clients = new ArrayList<>();
-        for (Balancing.Scenario scenario : Balancing.Scenario.values()) {
+        for (BalancingExperiment.Scenario scenario : BalancingExperiment.Scenario.values()) {
             for (Balance balance : Balance.values()) {
-                clients.add(() -> Balancing.measure(seed, NODES, scenario, balance));
+                clients.add(() -> BalancingExperiment.measure(seed, NODES, scenario, balance));
             }
         }
         return all(clients);

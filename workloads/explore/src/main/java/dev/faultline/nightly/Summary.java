@@ -5,8 +5,8 @@ import static dev.faultline.ci.internal.MarkdownReport.code;
 import dev.faultline.ci.internal.MarkdownReport;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.harness.report.Failure;
+import dev.faultline.harness.store.internal.SingleTestHistory;
 import dev.faultline.harness.store.internal.TestHistory;
-import dev.faultline.harness.store.internal.TestTrack;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.nightly.Night.Tested;
 import java.util.Comparator;
@@ -110,11 +110,11 @@ public final class Summary {
         line("## " + title);
         for (Tested test : tests) {
             line("");
-            Optional<TestTrack> track = history.track(test.test());
+            Optional<SingleTestHistory> track = history.track(test.test());
             line("- " + code(test.test())
                     + track.map(known -> " " + known.tally()).orElse(""));
             track.stream()
-                    .flatMap(TestTrack::problems)
+                    .flatMap(SingleTestHistory::problems)
                     .filter(problem -> problem.current() || !test.failed())
                     .limit(FAILURES_MAX)
                     .forEach(problem -> line("  - " + MarkdownReport.plain(problem.text())));
@@ -163,7 +163,7 @@ public final class Summary {
             long good = test.runs().stream().filter(Ran::asExpected).count();
             line("| " + code(test.test()).replace("|", "\\|") + " | "
                     + test.runs().size() + " | " + good + " | "
-                    + history.track(test.test()).map(TestTrack::tally).orElse("") + " |");
+                    + history.track(test.test()).map(SingleTestHistory::tally).orElse("") + " |");
         }
     }
 

@@ -25,14 +25,14 @@ final class Corpus {
      *
      * @param faults as they were injected
      */
-    record Entry(Seed seed, @Nullable Duration latency, List<Scheduled> faults, Reach reach) {}
+    record Entry(Seed seed, @Nullable Duration latency, List<Scheduled> faults, RunCoverage reach) {}
 
     private final Long2IntOpenHashMap runsWith = new Long2IntOpenHashMap();
     private final List<Entry> entries = new ArrayList<>();
     private int runs;
 
     /** Counts a run's features, and returns the number of new ones. */
-    int count(Reach reach) {
+    int count(RunCoverage reach) {
         runs++;
         int fresh = 0;
         for (LongIterator each = reach.features().iterator(); each.hasNext(); ) {
@@ -80,14 +80,14 @@ final class Corpus {
     }
 
     /** A random moment of the run, weighted by the rarity of the event sequence that ends there. */
-    Reach.@Nullable Moment moment(Entry entry, Dice dice) {
-        List<Reach.Moment> moments = entry.reach().moments();
+    RunCoverage.@Nullable Moment moment(Entry entry, Dice dice) {
+        List<RunCoverage.Moment> moments = entry.reach().moments();
         double sum = 0;
-        for (Reach.Moment moment : moments) {
+        for (RunCoverage.Moment moment : moments) {
             sum += rarity(moment.feature());
         }
         double drawn = dice.nextDouble() * sum;
-        for (Reach.Moment moment : moments) {
+        for (RunCoverage.Moment moment : moments) {
             drawn -= rarity(moment.feature());
             if (drawn < 0) {
                 return moment;

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Chooses each test by the coverage of earlier runs, as a fuzzer does. Every second test is the next plain seed, so a
- * bug that plain seeds find in n runs is found in fewer than 2n. The other tests are {@link Bursts} at first. Later
+ * bug that plain seeds find in n runs is found in fewer than 2n. The other tests are {@linkplain FaultBurstGenerator bursts} at first. Later
  * they also include random faults with other timing, and {@link Mutations} of runs that reached rare features.
  *
  * <p>Each choice uses all earlier runs except the last few, whether or not those have finished. One seed therefore
@@ -51,12 +51,12 @@ public final class GuidedSearch implements RunWatch {
     private final int runs;
     private final Draft.Tests tests;
     private final int underWay;
-    private volatile Space space;
-    private final Reactions reactions = new Reactions();
+    private volatile SearchSpace space;
+    private final ReactionTimes reactions = new ReactionTimes();
     private final Corpus corpus = new Corpus();
     private final List<Draft> drafts = new ArrayList<>();
     private final IdentityHashMap<Test, Integer> underWayNow = new IdentityHashMap<>();
-    private final IdentityHashMap<Test, Traffic> traffic = new IdentityHashMap<>();
+    private final IdentityHashMap<Test, MessageKindRecorder> traffic = new IdentityHashMap<>();
 
     /** The finished runs that the search has not learned from yet, by number. */
     private final Map<Integer, Result> over = new HashMap<>();
@@ -64,7 +64,7 @@ public final class GuidedSearch implements RunWatch {
     private long plain;
     private int learned;
 
-    private record Result(Draft draft, Reach reach, List<Scheduled> faults, boolean failed) {}
+    private record Result(Draft draft, RunCoverage reach, List<Scheduled> faults, boolean failed) {}
 
     /**
      * @param base the user's test, with the first seed
@@ -77,7 +77,7 @@ public final class GuidedSearch implements RunWatch {
         this.runs = runs;
         this.tests = tests;
         this.underWay = oneByOne ? 1 : UNDER_WAY_MAX;
-        this.space = Space.of(base, latencies);
+        this.space = SearchSpace.of(base, latencies);
     }
 
     /** The tests in order. The iterator may block until earlier runs have finished. */
@@ -158,7 +158,12 @@ public final class GuidedSearch implements RunWatch {
             return space.otherRhythm(seed, dice);
         }
         return turn == 0 || corpus.isEmpty()
-                ? new Draft(seed, space.latency(dice), null, null, new Bursts(space, reactions, dice).schedule())
+                ? new Draft(
+                        seed,
+                        space.latency(dice),
+                        null,
+                        null,
+                        new FaultBurstGenerator(space, reactions, dice).schedule())
                 : new Mutations(space, corpus, dice).next();
     }
 
@@ -184,7 +189,7 @@ public final class GuidedSearch implements RunWatch {
     public Provider watched(Test test, Provider provider) {
         return provider instanceof SimulationProvider simulation
                 ? simulation.watchedBy(world -> {
-                    Traffic seen = new Traffic(world, test.system() instanceof ReferenceSystem);
+                    MessageKindRecorder seen = new MessageKindRecorder(world, test.system() instanceof ReferenceSystem);
                     synchronized (this) {
                         traffic.put(test, seen);
                     }
@@ -195,14 +200,14 @@ public final class GuidedSearch implements RunWatch {
 
     @Override
     public void over(Test test, RunFolder folder, Outcome outcome) {
-        Reach reach = Reach.NOTHING;
-        Traffic seen;
+        RunCoverage reach = RunCoverage.NOTHING;
+        MessageKindRecorder seen;
         synchronized (this) {
             seen = traffic.remove(test);
         }
         try {
-            if (RunReading.isPossible(folder)) {
-                reach = seen == null ? RunReading.real(folder) : RunReading.simulated(folder, seen);
+            if (CoverageReader.isPossible(folder)) {
+                reach = seen == null ? CoverageReader.real(folder) : CoverageReader.simulated(folder, seen);
             }
         } catch (IOException | RuntimeException e) {
             LOG.warn("cannot read the coverage of {}", folder.path(), e);
@@ -212,7 +217,7 @@ public final class GuidedSearch implements RunWatch {
         tests.over(test, outcome);
     }
 
-    private synchronized void over(Test test, Reach reach, List<Scheduled> executed, boolean failed) {
+    private synchronized void over(Test test, RunCoverage reach, List<Scheduled> executed, boolean failed) {
         int number = requireNonNull(underWayNow.remove(test), "no test of this search");
         Draft draft = drafts.get(number);
         List<Scheduled> faults = draft.faults() == null ? executed : draft.faults();

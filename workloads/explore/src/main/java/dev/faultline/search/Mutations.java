@@ -15,7 +15,7 @@ import java.util.List;
  * Mutates schedules from the corpus. With the same seed, a simulated run is identical up to the first changed fault, so
  * it keeps the coverage that it had until then.
  */
-record Mutations(Space space, Corpus corpus, Dice dice) {
+record Mutations(SearchSpace space, Corpus corpus, Dice dice) {
     /** Many changes are cheap, because more faults do not make a run longer. */
     private static final int CHANGES_MAX = 16;
 
@@ -23,7 +23,7 @@ record Mutations(Space space, Corpus corpus, Dice dice) {
     Draft next() {
         Entry entry = corpus.pick(dice);
         List<Scheduled> faults = new ArrayList<>(entry.faults());
-        int changes = (int) Space.between(1, CHANGES_MAX, dice);
+        int changes = (int) SearchSpace.between(1, CHANGES_MAX, dice);
         for (int i = 0; i < changes; i++) {
             change(faults, entry);
         }
@@ -51,13 +51,14 @@ record Mutations(Space space, Corpus corpus, Dice dice) {
 
     /** Adds a fault right after a rare event, usually on the node of that event. */
     private void aim(List<Scheduled> faults, Entry entry) {
-        Reach.Moment moment = corpus.moment(entry, dice);
+        RunCoverage.Moment moment = corpus.moment(entry, dice);
         if (moment == null) {
             Duration at = Duration.ofMillis((long) (space.time().toMillis() * dice.nextDouble()));
             faults.add(space.fault(at, null, null, dice));
             return;
         }
-        Duration at = Duration.ofMillis(Math.max(0, moment.millis())).plus(Space.millis(Space.between(1, 1000, dice)));
+        Duration at = Duration.ofMillis(Math.max(0, moment.millis()))
+                .plus(SearchSpace.millis(SearchSpace.between(1, 1000, dice)));
         String leader = entry.reach().leaderAt(at.toMillis()).orElse(null);
         Scheduled fault = space.fault(at, dice.below(3) == 0 ? null : moment.node(), leader, dice);
         Duration end = fault.end();
@@ -83,7 +84,7 @@ record Mutations(Space space, Corpus corpus, Dice dice) {
                 .filter(other -> other.at().compareTo(first.at()) > 0)
                 .min(Comparator.comparing(Scheduled::at))
                 .ifPresent(next -> {
-                    Duration into = Space.millis(1 + 2 * next.hold().toMillis() * dice.nextDouble());
+                    Duration into = SearchSpace.millis(1 + 2 * next.hold().toMillis() * dice.nextDouble());
                     Duration hold = next.at().minus(first.at()).plus(into);
                     faults.set(index, new Scheduled(first.number(), first.fault(), first.at(), hold));
                 });
@@ -92,7 +93,7 @@ record Mutations(Space space, Corpus corpus, Dice dice) {
     private void move(List<Scheduled> faults) {
         int index = dice.below(faults.size());
         Scheduled moved = faults.get(index);
-        long by = Space.millis(Space.between(1, 3000, dice)).toMillis() * (dice.below(2) == 0 ? 1 : -1);
+        long by = SearchSpace.millis(SearchSpace.between(1, 3000, dice)).toMillis() * (dice.below(2) == 0 ? 1 : -1);
         Duration at = Duration.ofMillis(Math.max(0, moved.at().toMillis() + by));
         faults.set(index, new Scheduled(moved.number(), moved.fault(), at, moved.hold()));
     }
@@ -107,7 +108,7 @@ record Mutations(Space space, Corpus corpus, Dice dice) {
     /** Repeats a fault a random number of times at short intervals. */
     private void repeat(List<Scheduled> faults) {
         Scheduled first = dice.oneOf(faults);
-        Duration gap = first.hold().plus(Space.millis(Space.between(10, 3000, dice)));
+        Duration gap = first.hold().plus(SearchSpace.millis(SearchSpace.between(10, 3000, dice)));
         int times = 1 + dice.below(4);
         for (int i = 1; i <= times; i++) {
             faults.add(

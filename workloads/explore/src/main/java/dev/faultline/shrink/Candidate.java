@@ -12,7 +12,7 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.replay.internal.ShrunkTest;
-import dev.faultline.search.internal.Placement;
+import dev.faultline.search.internal.ScheduleBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public record Candidate(
 
     /** Faults are numbered and come in whole milliseconds. One is delayed only if it cannot overlap an earlier one. */
     public Candidate {
-        Placement placement = new Placement(Integer.MAX_VALUE);
+        ScheduleBuilder placement = new ScheduleBuilder(Integer.MAX_VALUE);
         List<Scheduled> placed = new ArrayList<>();
         for (Scheduled fault : faults) {
             Scheduled next = inMillis(fault, fault.at().toNanos(), fault.hold().toNanos());
@@ -145,7 +145,7 @@ public record Candidate(
             long from = clock.applyAsLong(fault.at().toNanos());
             // Rounding, and the parts of a fault that have a fixed length, must not create an overlap.
             for (int earlier = 0; earlier < moved.size(); earlier++) {
-                if (!Placement.overlaps(faults.get(earlier), fault)) {
+                if (!ScheduleBuilder.overlaps(faults.get(earlier), fault)) {
                     from = Math.max(from, moved.get(earlier).end().toNanos());
                 }
             }

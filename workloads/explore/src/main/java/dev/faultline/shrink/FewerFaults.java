@@ -100,8 +100,8 @@ public final class FewerFaults {
 
     /** Removes the overlaps that the failure does not need, and shortens the others. */
     private List<Scheduled> withLessOverlap(List<Scheduled> faults) throws InterruptedException {
-        List<List<Scheduled>> variants = new ArrayList<>(LessOverlap.removed(faults));
-        variants.addAll(LessOverlap.halved(faults, HOLD_MIN));
+        List<List<Scheduled>> variants = new ArrayList<>(OverlapShrinker.removed(faults));
+        variants.addAll(OverlapShrinker.halved(faults, HOLD_MIN));
         for (List<Scheduled> less : variants) {
             if (failsEachTime(less)) {
                 return withLessOverlap(less);

@@ -6,7 +6,7 @@ import dev.faultline.harness.fault.Trigger;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.run.asked.AskedOperation;
-import dev.faultline.search.internal.Placement;
+import dev.faultline.search.internal.ScheduleBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +55,7 @@ public final class Remains {
         return faults.get(index).trigger().isEmpty()
                 && faults.subList(0, index).stream()
                         .anyMatch(earlier ->
-                                earlier.trigger().isEmpty() && Placement.overlaps(earlier, faults.get(index)));
+                                earlier.trigger().isEmpty() && ScheduleBuilder.overlaps(earlier, faults.get(index)));
     }
 
     /** Such as {@code 3 faults and 120 operations}. */

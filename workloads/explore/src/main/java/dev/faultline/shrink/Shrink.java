@@ -3,8 +3,8 @@ package dev.faultline.shrink;
 import dev.faultline.harness.fault.ScheduleFile;
 import dev.faultline.harness.run.Aftermath;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.asked.AskedFile;
-import dev.faultline.harness.run.asked.AskedWorkload;
+import dev.faultline.harness.run.asked.ScriptedOperationsFile;
+import dev.faultline.harness.run.asked.ScriptedWorkload;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 public final class Shrink {
     private final Test test;
     private final RunFolder run;
-    private final Goal goal;
+    private final FailureCriterion goal;
     private final Clock clock;
-    private final Attempts attempts;
+    private final CandidateRunner attempts;
 
     /**
      * @param test the test of the run
@@ -41,13 +41,13 @@ public final class Shrink {
     public Shrink(Test test, RunFolder run, Clock clock, int cores, Duration budget) {
         this.test = test;
         this.run = run;
-        this.goal = Goal.of(Json.read(run.verdict(), VerdictRecord.class));
-        if (goal instanceof Goal.SameCause && test.workload() instanceof AskedWorkload<?>) {
+        this.goal = FailureCriterion.of(Json.read(run.verdict(), VerdictRecord.class));
+        if (goal instanceof FailureCriterion.SameCause && test.workload() instanceof ScriptedWorkload<?>) {
             throw new IllegalArgumentException(
                     "RUN: is unknown, and its schedule lists the operations; shrinking such a run needs a violation");
         }
         this.clock = clock;
-        this.attempts = new Attempts(test, goal, clock, cores, budget);
+        this.attempts = new CandidateRunner(test, goal, clock, cores, budget);
     }
 
     /** Resolves the shrunk test from command-line arguments, so that a command can reproduce it. */
@@ -82,9 +82,13 @@ public final class Shrink {
      */
     public Optional<Smallest> smallest(Consumer<Candidate> listener) throws InterruptedException {
         try (attempts) {
-            Recorded recorded = new Recorded(test, run);
-            return new Shrinking(attempts, new Stage(test.workload()::group), goal.allowsOtherTiming(), listener)
-                    .smallest(goal instanceof Goal.SameCause ? recorded.withGeneratedLoad() : recorded.candidates())
+            InitialCandidates recorded = new InitialCandidates(test, run);
+            return new DeltaDebugging(
+                            attempts, new ClusterShrinker(test.workload()::group), goal.allowsOtherTiming(), listener)
+                    .smallest(
+                            goal instanceof FailureCriterion.SameCause
+                                    ? recorded.withGeneratedLoad()
+                                    : recorded.candidates())
                     .map(found -> new Smallest(found, !attempts.over() || attempts.isMinimal(found), attempts.runs()));
         }
     }
@@ -98,7 +102,7 @@ public final class Shrink {
             schedule = folder.path().resolve(ShrunkTest.SCHEDULE);
             ScheduleFile.write(schedule, smallest.faults());
         } else {
-            AskedFile.write(schedule, smallest.faults(), smallest.asked());
+            ScriptedOperationsFile.write(schedule, smallest.faults(), smallest.asked());
         }
         Test base = factory.test(schedule, smallest);
         Aftermath stillFails = (shrunk, provider, stored, verdict, time) -> {

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
  * Distributes the connected components of a history file over groups. The events do not pass through this machine,
  * which holds only a few numbers for each {@linkplain Ties tie} of each piece.
  *
- * <p>Workers read the file in pieces, up to three times. The {@link Survey} finds the components, their sizes, and the
- * operations that span pieces. The {@link Deal} collects each group's lines. An {@link Excerpt} fetches the components
+ * <p>Workers read the file in pieces, up to three times. The {@link ChunkSummary} finds the components, their sizes, and the
+ * operations that span pieces. The {@link EventPartitioner} collects each group's lines. An {@link Excerpt} fetches the components
  * with violations.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
@@ -42,9 +42,9 @@ public final class SplitHistory {
     private static final int TASKS_PER_CORE = 2;
 
     private final Machines machines;
-    private final List<Piece> pieces;
-    private final List<Survey> surveys;
-    private final Components components = new Components();
+    private final List<FileChunk> pieces;
+    private final List<ChunkSummary> surveys;
+    private final ConnectedComponents components = new ConnectedComponents();
 
     /** The size of each component. */
     private final Int2LongOpenHashMap bytes = new Int2LongOpenHashMap();
@@ -54,16 +54,16 @@ public final class SplitHistory {
 
     private final int groupCount;
 
-    private SplitHistory(Machines machines, List<Piece> pieces, List<Survey> surveys) {
+    private SplitHistory(Machines machines, List<FileChunk> pieces, List<ChunkSummary> surveys) {
         this.machines = machines;
         this.pieces = pieces;
         this.surveys = surveys;
-        for (Survey survey : surveys) {
+        for (ChunkSummary survey : surveys) {
             for (int i = 0; i < survey.ties().length; i++) {
                 components.connect(survey.ties()[i], survey.components()[i]);
             }
         }
-        for (Survey survey : surveys) {
+        for (ChunkSummary survey : surveys) {
             for (int i = 0; i < survey.ties().length; i++) {
                 bytes.addTo(components.of(survey.ties()[i]), survey.bytes()[i]);
             }
@@ -80,12 +80,12 @@ public final class SplitHistory {
      * @throws Indivisible unless the file is EDN with one event per line and has several components
      */
     public static SplitHistory of(Path file, Ties ties, Machines machines) throws IOException, InterruptedException {
-        List<Piece> pieces = Piece.of(file, ties, share(Files.size(file), machines, PIECE_BYTES));
-        List<Survey> surveys = new ArrayList<>();
+        List<FileChunk> pieces = FileChunk.of(file, ties, share(Files.size(file), machines, PIECE_BYTES));
+        List<ChunkSummary> surveys = new ArrayList<>();
         for (byte[] packed : machines.performAll(
-                Survey.Worker.class, pieces.stream().map(Packed::of).toList())) {
+                ChunkSummary.Worker.class, pieces.stream().map(Packed::of).toList())) {
             Object answer = Packed.read(packed);
-            if (!(answer instanceof Survey survey)) {
+            if (!(answer instanceof ChunkSummary survey)) {
                 throw new Indivisible(answer.toString());
             }
             surveys.add(survey);
@@ -117,7 +117,7 @@ public final class SplitHistory {
 
     /** The number of invocations by clients. */
     public long operations() {
-        return surveys.stream().mapToLong(Survey::operations).sum();
+        return surveys.stream().mapToLong(ChunkSummary::operations).sum();
     }
 
     /** The number of the group that has a tie. */
@@ -135,7 +135,7 @@ public final class SplitHistory {
      */
     public List<byte[]> judge(Class<? extends BiFunction<byte[], List<byte[]>, byte[]>> worker, byte[] order)
             throws InterruptedException {
-        return machines.regroup(Deal.Sorter.class, deals(this::group), groupCount, worker, order);
+        return machines.regroup(EventPartitioner.Sorter.class, deals(this::group), groupCount, worker, order);
     }
 
     /** Sorts a group's chunks into file order, and writes them as a history. */
@@ -163,7 +163,8 @@ public final class SplitHistory {
             filled += bytes.get(all[i]);
         }
         List<byte[]> parts = machines.performAll(
-                Deal.Picker.class, deals(tie -> taken.contains(components.of(tie)) ? Deal.TAKEN : Deal.LEFT));
+                EventPartitioner.Picker.class,
+                deals(tie -> taken.contains(components.of(tie)) ? EventPartitioner.TAKEN : EventPartitioner.LEFT));
         return Excerpt.of(
                 parts.stream().map(part -> (Excerpt) Packed.read(part)).toList(), taken.size() == all.length);
     }
@@ -173,12 +174,12 @@ public final class SplitHistory {
         Map<String, Integer> open = new HashMap<>();
         long rank = 0;
         for (int i = 0; i < pieces.size(); i++) {
-            Survey survey = surveys.get(i);
+            ChunkSummary survey = surveys.get(i);
             Map<String, Integer> inherited = new HashMap<>();
             survey.beginnings().forEach((process, invokes) -> {
                 Integer underWay = open.remove(process);
                 if (invokes == (underWay != null)) {
-                    throw new Indivisible(Survey.UNPAIRED);
+                    throw new Indivisible(ChunkSummary.UNPAIRED);
                 }
                 if (underWay != null) {
                     inherited.put(process, groupOfTie.applyAsInt(underWay));
@@ -186,7 +187,7 @@ public final class SplitHistory {
             });
             open.putAll(survey.open());
             int[] ofTies = IntStream.of(survey.ties()).map(groupOfTie).toArray();
-            deals.add(Packed.of(new Deal(pieces.get(i), survey.ties(), ofTies, inherited, rank)));
+            deals.add(Packed.of(new EventPartitioner(pieces.get(i), survey.ties(), ofTies, inherited, rank)));
             rank += survey.events();
         }
         return deals;

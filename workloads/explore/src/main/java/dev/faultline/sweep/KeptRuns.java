@@ -24,7 +24,7 @@ final class KeptRuns {
     }
 
     /** Moves a run out of {@code scratch}, and writes its report. */
-    Outcome keep(Test test, Outcome outcome, RunFolder left, Scratch scratch) {
+    Outcome keep(Test test, Outcome outcome, RunFolder left, ScratchDirectory scratch) {
         RunFolder run = scratch.keep(left, test.name(), clock.wall());
         if (!outcome.verdict().equals("crashed")) {
             draw(run);

@@ -55,12 +55,12 @@ public abstract class ParcelWorker implements Function<byte[], byte[]> {
 
     @Override
     public final byte[] apply(byte[] packed) {
-        Parcel batch = (Parcel) Packed.read(packed);
-        ArrayList<Parcel.Answer> answers = new ArrayList<>();
+        TestBatch batch = (TestBatch) Packed.read(packed);
+        ArrayList<TestBatch.Answer> answers = new ArrayList<>();
         try (TemporaryFolder place = TemporaryFolder.create("runs");
-                Scratch scratch = new Scratch(place.path())) {
+                ScratchDirectory scratch = new ScratchDirectory(place.path())) {
             RunFolder files = scratch.folder("files");
-            for (Parcel.Asked spec : batch.tests()) {
+            for (TestBatch.Asked spec : batch.tests()) {
                 Test test = test(here(spec, batch, files), new Seed(spec.seed()));
                 answers.add(run(as(spec, test), batch, scratch));
                 if (Thread.currentThread().isInterrupted() || isEnding()) {
@@ -74,17 +74,17 @@ public abstract class ParcelWorker implements Function<byte[], byte[]> {
         return Packed.of(answers);
     }
 
-    private Parcel.Answer run(Test test, Parcel batch, Scratch scratch) {
+    private TestBatch.Answer run(Test test, TestBatch batch, ScratchDirectory scratch) {
         long before = ProcessorTime.nanos();
         RunFolder folder = scratch.folder("run");
         TestRun.Ended run =
                 TestRun.of(test, new SimulationProvider(), folder, clock, RunWatch.NOBODY, batch.kept(), failure -> {});
-        byte[] left = run.kept() ? PackedFolder.of(folder.path()) : new byte[0];
-        return Parcel.Answer.of(run.outcome(), left, (ProcessorTime.nanos() - before) / 1e9);
+        byte[] left = run.kept() ? ZippedDirectory.of(folder.path()) : new byte[0];
+        return TestBatch.Answer.of(run.outcome(), left, (ProcessorTime.nanos() - before) / 1e9);
     }
 
     /** Writes the batch's schedule to a local file, and returns the test with that path. */
-    private static NamedTest here(Parcel.Asked spec, Parcel batch, RunFolder files) throws IOException {
+    private static NamedTest here(TestBatch.Asked spec, TestBatch batch, RunFolder files) throws IOException {
         TestSettings settings = TestSettings.fromTexts(spec.settings());
         if (settings.has(Setting.SCHEDULE)) {
             byte[] schedule = batch.files().get(settings.get(Setting.SCHEDULE).toString());
@@ -95,7 +95,7 @@ public abstract class ParcelWorker implements Function<byte[], byte[]> {
     }
 
     /** The same test with its original arguments and command. */
-    private static Test as(Parcel.Asked spec, Test test) {
+    private static Test as(TestBatch.Asked spec, Test test) {
         return new Test(
                 test.system(),
                 test.workload(),

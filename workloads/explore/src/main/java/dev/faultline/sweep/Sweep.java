@@ -1,7 +1,7 @@
 package dev.faultline.sweep;
 
 import dev.faultline.harness.cluster.Provider;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.UnusableSystemException;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.RunFolder;
@@ -84,9 +84,9 @@ public final class Sweep implements SweepExecutor {
 
     @Override
     public List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> listener) throws InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(cores, task -> Daemons.create("sweep", task));
+        ExecutorService threads = Executors.newFixedThreadPool(cores, task -> DaemonThreads.create("sweep", task));
 
-        try (Scratch scratch = new Scratch(results)) {
+        try (ScratchDirectory scratch = new ScratchDirectory(results)) {
             for (int i = 0; i < cores; i++) {
                 int core = i;
                 threads.execute(() -> {
@@ -122,7 +122,7 @@ public final class Sweep implements SweepExecutor {
         watch.abandoned();
     }
 
-    private void work(Iterator<Test> tests, Scratch scratch, int core, Consumer<Outcome> listener) {
+    private void work(Iterator<Test> tests, ScratchDirectory scratch, int core, Consumer<Outcome> listener) {
         while (!stopped) {
             Test test;
             synchronized (tests) {
@@ -140,7 +140,7 @@ public final class Sweep implements SweepExecutor {
         }
     }
 
-    private Outcome run(Test test, Scratch scratch, int core) {
+    private Outcome run(Test test, ScratchDirectory scratch, int core) {
         RunFolder folder = scratch.folder("core-" + core);
         TestRun.Ended run = TestRun.of(test, provider, folder, clock, watch, kept, this::fail);
         if (!run.kept()) {

@@ -1,6 +1,6 @@
 package dev.faultline.sweep;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
@@ -36,11 +36,11 @@ public final class SweepElsewhere implements SweepExecutor {
     private final Path results;
     private final Kept kept;
     private final KeptRuns keptRuns = new KeptRuns(new SimulationProvider(), Clock.system());
-    private final BlockingQueue<Test> waiting = new ArrayBlockingQueue<>(ParcelSize.TESTS_MAX);
+    private final BlockingQueue<Test> waiting = new ArrayBlockingQueue<>(BatchSizer.TESTS_MAX);
     private final List<Outcome> outcomes = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final Phaser lanes = new Phaser(1);
-    private final ParcelSize size = new ParcelSize();
+    private final BatchSizer size = new BatchSizer();
     private int opened;
     private volatile boolean allQueued;
     private volatile boolean stopped;
@@ -65,7 +65,7 @@ public final class SweepElsewhere implements SweepExecutor {
     @Override
     public List<Outcome> run(Iterator<Test> tests, Consumer<Outcome> listener) throws InterruptedException {
         Thread producer = daemon("sweep-tests", () -> enqueue(tests), () -> {});
-        try (Scratch scratch = new Scratch(results)) {
+        try (ScratchDirectory scratch = new ScratchDirectory(results)) {
             openLanes(scratch, listener);
             lanes.awaitAdvanceInterruptibly(lanes.arrive());
         } finally {
@@ -91,7 +91,7 @@ public final class SweepElsewhere implements SweepExecutor {
     }
 
     /** Starts a sender thread for each batch that the current cores can take. More machines may join later. */
-    private synchronized void openLanes(Scratch scratch, Consumer<Outcome> listener) {
+    private synchronized void openLanes(ScratchDirectory scratch, Consumer<Outcome> listener) {
         for (; opened < PARCELS_PER_CORE * machines.cores(); opened++) {
             int lane = opened;
             lanes.register();
@@ -99,10 +99,10 @@ public final class SweepElsewhere implements SweepExecutor {
         }
     }
 
-    private void work(int lane, Scratch scratch, Consumer<Outcome> listener) throws InterruptedException {
+    private void work(int lane, ScratchDirectory scratch, Consumer<Outcome> listener) throws InterruptedException {
         for (List<Test> tests = next(); !tests.isEmpty(); tests = next()) {
-            byte[] answer = machines.perform(worker, Packed.of(Parcel.of(kept, tests)));
-            List<Parcel.Answer> answers = Parcel.answers(answer);
+            byte[] answer = machines.perform(worker, Packed.of(TestBatch.of(kept, tests)));
+            List<TestBatch.Answer> answers = TestBatch.answers(answer);
             for (int i = 0; i < tests.size(); i++) {
                 Outcome outcome = arrived(tests.get(i), answers.get(i), scratch, lane);
                 synchronized (outcomes) {
@@ -114,14 +114,14 @@ public final class SweepElsewhere implements SweepExecutor {
         }
     }
 
-    private Outcome arrived(Test test, Parcel.Answer answer, Scratch scratch, int lane) {
+    private Outcome arrived(Test test, TestBatch.Answer answer, ScratchDirectory scratch, int lane) {
         Outcome outcome = answer.read();
         size.measured(outcome.seconds(), answer.processorSeconds());
         if (answer.folder().length == 0) {
             return outcome;
         }
         RunFolder folder = scratch.folder("lane-" + lane);
-        PackedFolder.unpack(answer.folder(), folder.path());
+        ZippedDirectory.unpack(answer.folder(), folder.path());
         return keptRuns.keep(test, outcome, folder, scratch);
     }
 
@@ -148,7 +148,7 @@ public final class SweepElsewhere implements SweepExecutor {
 
     /** A failure in any thread stops the sweep, and is recorded before {@code ended} runs. */
     private Thread daemon(String name, Work work, Runnable ended) {
-        return Daemons.start(name, () -> {
+        return DaemonThreads.start(name, () -> {
             try {
                 work.perform();
             } catch (InterruptedException e) {

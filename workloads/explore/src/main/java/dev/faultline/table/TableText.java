@@ -49,7 +49,7 @@ public final class TableText {
 
     /** Markdown with the published bugs, and then the weaknesses of each system, each with its command. */
     public static String page(List<Row> rows) {
-        List<Observation> observations = Observation.onClassPath();
+        List<UnreproducedFinding> observations = UnreproducedFinding.onClassPath();
         StringBuilder page = new StringBuilder(PUBLISHED);
         PublishedBug.in(rows).forEach(bug -> page.append(section(bug)));
         page.append(WEAKNESSES);

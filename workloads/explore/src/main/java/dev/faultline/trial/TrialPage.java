@@ -5,7 +5,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.PlainPage;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.trial.TrialRecord.BugTrial;
 import dev.faultline.trial.TrialRecord.CorrectTrial;
 import dev.faultline.trial.TrialRecord.Failure;
@@ -34,20 +34,21 @@ public final class TrialPage {
     public static String draw(TrialRecord trial) {
         return PlainPage.draw(
                 "Faultline self-test",
-                TrialFigures.verdict(trial).word(),
+                SelfTestSummary.verdict(trial).word(),
                 "Generated from trial.json; this page loads nothing from the network.",
                 new TrialPage(trial)::draw);
     }
 
     private void draw(Html html) {
         html.open("p", "class", "totals strong")
-                .text(TrialFigures.headline(trial) + ".")
+                .text(SelfTestSummary.headline(trial) + ".")
                 .close();
-        Prose.note(
+        VerdictProse.note(
                 html,
                 "Faultline " + Shown.cut(trial.version(), NAME_CHARS) + ", node programs "
                         + Shown.cut(trial.programVersion(), NAME_CHARS) + ", started "
-                        + Shown.cut(trial.startedAt(), NAME_CHARS) + ", took " + TrialFigures.duration(trial.seconds())
+                        + Shown.cut(trial.startedAt(), NAME_CHARS) + ", took "
+                        + SelfTestSummary.duration(trial.seconds())
                         + " on " + Figures.count(trial.cores(), "core", "cores") + ".");
         failures(html);
         bugs(html);
@@ -108,7 +109,7 @@ public final class TrialPage {
         html.close().close();
         number(html, "seed", bug.seed() == null ? Figures.DASH : Long.toString(bug.seed()), false);
         number(html, "tried", Figures.count(bug.seedsTried()), false);
-        number(html, "took", TrialFigures.duration(bug.seconds()), false);
+        number(html, "took", SelfTestSummary.duration(bug.seconds()), false);
         TrialRecord.Control control = bug.control();
         number(
                 html,
@@ -152,7 +153,7 @@ public final class TrialPage {
             number(html, "crashed", Figures.count(c.crashed()), c.crashed() > 0);
             number(html, "operations", Figures.count(c.operations()), false);
             number(html, "faults proved", Figures.count(c.faultsProved()), false);
-            number(html, "took", TrialFigures.duration(c.seconds()), false);
+            number(html, "took", SelfTestSummary.duration(c.seconds()), false);
             html.close();
         }
         html.close().close().close();

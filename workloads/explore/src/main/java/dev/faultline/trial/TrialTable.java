@@ -24,7 +24,7 @@ public final class TrialTable {
 
     /** The headline, both tables, and a command for each failure. Commands are never cut. */
     public static List<String> lines(TrialRecord trial) {
-        List<String> lines = new ArrayList<>(List.of(plain(TrialFigures.headline(trial)) + "."));
+        List<String> lines = new ArrayList<>(List.of(plain(SelfTestSummary.headline(trial)) + "."));
         if (!trial.bugs().isEmpty()) {
             List<List<String>> rows = new ArrayList<>();
             rows.add(List.of("seeded bug", "workload", "checker", "found", "seeds", "took", "without bug"));
@@ -48,9 +48,9 @@ public final class TrialTable {
                 bug.bug(),
                 bug.workload(),
                 bug.checker(),
-                TrialFigures.found(bug),
+                SelfTestSummary.found(bug),
                 Figures.count(bug.seedsTried()),
-                TrialFigures.duration(bug.seconds()),
+                SelfTestSummary.duration(bug.seconds()),
                 Figures.ratio(bug.control().valid(), bug.control().seeds()) + " valid");
     }
 
@@ -63,7 +63,7 @@ public final class TrialTable {
                 Figures.count(correct.unknown()),
                 Figures.count(correct.vacuous()),
                 Figures.count(correct.crashed()),
-                TrialFigures.duration(correct.seconds()));
+                SelfTestSummary.duration(correct.seconds()));
     }
 
     private static void failures(TrialRecord trial, List<String> lines) {

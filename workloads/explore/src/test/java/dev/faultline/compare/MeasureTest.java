@@ -106,8 +106,8 @@ class MeasureTest {
         return new Recovered(seconds * SECOND, seconds * SECOND);
     }
 
-    private static String shown(Measure measure, ComparedRun... runs) {
-        Measure.Cell cell = measure.of(List.of(runs));
+    private static String shown(ComparedMetric measure, ComparedRun... runs) {
+        ComparedMetric.Cell cell = measure.of(List.of(runs));
         return (cell.figure() + "; " + cell.detail()).replace('\u00a0', ' ');
     }
 
@@ -115,20 +115,20 @@ class MeasureTest {
     void availability_is_by_time_losses_are_added_and_the_worst_duration_is_reported() {
         ComparedRun[] runs = {run(after(4), NONE, 20), run(after(2), new Loss(3, 50, true, 0), 70)};
 
-        assertThat(shown(Measure.RECOVERY, runs)).isEqualTo("4.00 s; median 3.00 s, of 2 faults");
-        assertThat(shown(Measure.SERVED, runs)).isEqualTo("50.00 %; ");
-        assertThat(shown(Measure.MAJORITY, runs)).isEqualTo("60.00 %; ");
-        assertThat(shown(Measure.MINORITY, runs)).isEqualTo("30.00 %; mutations 0.00 %");
-        assertThat(shown(Measure.LOST, runs)).isEqualTo("3 of 150; ");
-        assertThat(shown(Measure.P99_INSIDE, runs)).isEqualTo("70 ms; best run 20 ms");
+        assertThat(shown(ComparedMetric.RECOVERY, runs)).isEqualTo("4.00 s; median 3.00 s, of 2 faults");
+        assertThat(shown(ComparedMetric.SERVED, runs)).isEqualTo("50.00 %; ");
+        assertThat(shown(ComparedMetric.MAJORITY, runs)).isEqualTo("60.00 %; ");
+        assertThat(shown(ComparedMetric.MINORITY, runs)).isEqualTo("30.00 %; mutations 0.00 %");
+        assertThat(shown(ComparedMetric.LOST, runs)).isEqualTo("3 of 150; ");
+        assertThat(shown(ComparedMetric.P99_INSIDE, runs)).isEqualTo("70 ms; best run 20 ms");
     }
 
     @Test
     void a_side_that_was_killed_is_not_counted_as_one_that_did_not_serve() {
         ComparedRun run = run(after(1), NONE, 1, "partition+kill");
 
-        assertThat(shown(Measure.MAJORITY, run)).isEqualTo("–; ");
-        assertThat(shown(Measure.MINORITY, run)).startsWith("30.00 %");
+        assertThat(shown(ComparedMetric.MAJORITY, run)).isEqualTo("–; ");
+        assertThat(shown(ComparedMetric.MINORITY, run)).startsWith("30.00 %");
     }
 
     @Test
@@ -136,11 +136,11 @@ class MeasureTest {
         ComparedRun blind = run(Recovered.NOT_SEEN, null, 1);
         ComparedRun seen = run(after(4), NONE, 1);
 
-        assertThat(shown(Measure.RECOVERY, seen, blind))
+        assertThat(shown(ComparedMetric.RECOVERY, seen, blind))
                 .isEqualTo("at least 4.00 s; median at least 2.00 s, 1 of 2 unfinished");
-        assertThat(shown(Measure.LOST, seen, blind)).isEqualTo("0 of 100; more may be lost");
-        assertThat(shown(Measure.LOST, blind)).isEqualTo("not measured; ");
-        assertThat(shown(Measure.RECOVERY, seen.under("kill"))).isEqualTo("–; ");
+        assertThat(shown(ComparedMetric.LOST, seen, blind)).isEqualTo("0 of 100; more may be lost");
+        assertThat(shown(ComparedMetric.LOST, blind)).isEqualTo("not measured; ");
+        assertThat(shown(ComparedMetric.RECOVERY, seen.under("kill"))).isEqualTo("–; ");
     }
 
     @Test
@@ -148,7 +148,8 @@ class MeasureTest {
         ComparedRun run = run(after(1), NONE, 1).interrupted();
 
         assertThat(run.verdict()).isEqualTo("unknown");
-        assertThat(Measure.values()).allMatch(measure -> shown(measure, run).equals("not measured; "));
+        assertThat(ComparedMetric.values())
+                .allMatch(measure -> shown(measure, run).equals("not measured; "));
     }
 
     @Test
@@ -176,15 +177,16 @@ class MeasureTest {
         ComparedRun passing = checked(new BankChecker(2, 10), right, wrong, right);
         ComparedRun lasting = checked(new BankChecker(2, 10), right, wrong, wrong);
 
-        assertThat(shown(Measure.ATOMICITY, passing, lasting)).isEqualTo("1 of 2 runs; ");
-        assertThat(shown(Measure.INTERMEDIATE, passing, lasting)).isEqualTo("1 of 3 reads; only 1 of 2 runs count");
-        assertThat(shown(Measure.INTERMEDIATE, lasting)).isEqualTo("not measured; ");
+        assertThat(shown(ComparedMetric.ATOMICITY, passing, lasting)).isEqualTo("1 of 2 runs; ");
+        assertThat(shown(ComparedMetric.INTERMEDIATE, passing, lasting))
+                .isEqualTo("1 of 3 reads; only 1 of 2 runs count");
+        assertThat(shown(ComparedMetric.INTERMEDIATE, lasting)).isEqualTo("not measured; ");
         ComparedRun unknown = checked(new BankChecker(2, 10).sagas(true), right);
-        assertThat(shown(Measure.ATOMICITY, passing, unknown)).isEqualTo("0 of 1 runs; only 1 of 2 runs count");
+        assertThat(shown(ComparedMetric.ATOMICITY, passing, unknown)).isEqualTo("0 of 1 runs; only 1 of 2 runs count");
     }
 
     private String lost(Checker checker, String... calls) throws IOException {
-        return shown(Measure.LOST, checked(checker, calls));
+        return shown(ComparedMetric.LOST, checked(checker, calls));
     }
 
     /** Of calls in turn, each as {@code function;argument;result}. */

@@ -2,7 +2,7 @@ package dev.faultline.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.detection.Balancing.Scenario;
+import dev.faultline.detection.BalancingExperiment.Scenario;
 import dev.faultline.detection.DetectionRecord.Balanced;
 import dev.faultline.node.takeover.Balance;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class BalancingTest {
     private static Balanced measure(Scenario scenario, Balance balance) {
-        return Balancing.measure(1, 3, scenario, balance);
+        return BalancingExperiment.measure(1, 3, scenario, balance);
     }
 
     @Test

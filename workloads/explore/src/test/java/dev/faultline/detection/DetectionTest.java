@@ -12,29 +12,30 @@ import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("deprecation") // The short constructors of earlier releases must keep working.
 class DetectionTest {
-    private static final Setting USUAL = new Setting("threshold", Map.of());
-    private static final Setting HASTY = new Setting("threshold", Map.of("suspect-millis", "600", "probes", "0"));
+    private static final DetectorSetting USUAL = new DetectorSetting("threshold", Map.of());
+    private static final DetectorSetting HASTY =
+            new DetectorSetting("threshold", Map.of("suspect-millis", "600", "probes", "0"));
 
-    private static Detected measure(Trouble trouble, Setting setting) {
-        return Detection.measure(1, 5, 5, trouble, setting);
+    private static Detected measure(Disturbance trouble, DetectorSetting setting) {
+        return DetectionExperiment.measure(1, 5, 5, trouble, setting);
     }
 
     @Test
     void who_waits_less_finds_out_sooner_and_is_wrong_more_often() {
-        Detected usual = measure(Trouble.LOSS, USUAL);
-        Detected hasty = measure(Trouble.LOSS, HASTY);
+        Detected usual = measure(Disturbance.LOSS, USUAL);
+        Detected hasty = measure(Disturbance.LOSS, HASTY);
         assertThat(usual.crashes()).isGreaterThan(10);
         assertThat(usual.missed()).isZero();
         assertThat(usual.falseOnes()).isZero();
         assertThat(hasty.falseOnes()).isGreaterThan(10);
         assertThat(hasty.p50()).isLessThan(usual.p50());
-        assertThat(measure(Trouble.LOSS, HASTY)).isEqualTo(hasty);
+        assertThat(measure(Disturbance.LOSS, HASTY)).isEqualTo(hasty);
     }
 
     @Test
     void formulas_hold_where_nodes_fail_each_for_itself_and_mislead_where_they_fail_together() {
-        List<Formula> alone = new Reliability(1, 5, 120, Failures.INDEPENDENT).formulas();
-        List<Formula> together = new Reliability(1, 5, 120, Failures.TOGETHER).formulas();
+        List<Formula> alone = new ReliabilityExperiment(1, 5, 120, FailureModel.INDEPENDENT).formulas();
+        List<Formula> together = new ReliabilityExperiment(1, 5, 120, FailureModel.TOGETHER).formulas();
         assertThat(alone)
                 .filteredOn(formula -> formula.formula().startsWith("(1-p)^t"))
                 .hasSize(3)
@@ -53,22 +54,22 @@ class DetectionTest {
 
     @Test
     void a_majority_is_more_reliable_than_its_members_or_less() {
-        assertThat(Reliability.majority(1, 0.9)).isCloseTo(0.9, within(1e-12));
-        assertThat(Reliability.majority(5, 0.9)).isCloseTo(0.99144, within(1e-9));
-        assertThat(Reliability.majority(5, 0.4)).isCloseTo(0.31744, within(1e-9));
+        assertThat(ReliabilityExperiment.majority(1, 0.9)).isCloseTo(0.9, within(1e-12));
+        assertThat(ReliabilityExperiment.majority(5, 0.9)).isCloseTo(0.99144, within(1e-9));
+        assertThat(ReliabilityExperiment.majority(5, 0.4)).isCloseTo(0.31744, within(1e-9));
     }
 
     @Test
     void a_page_tells_where_formulas_mislead_and_draws_each_kind_of_trouble() {
-        Convergence ring = Spread.measure(1, "ring", "push-pull", 10);
-        Detected hasty = measure(Trouble.PAUSES, HASTY);
-        Reliability reliability = new Reliability(1, 5, 5, Failures.INDEPENDENT);
+        Convergence ring = DisseminationExperiment.measure(1, "ring", "push-pull", 10);
+        Detected hasty = measure(Disturbance.PAUSES, HASTY);
+        ReliabilityExperiment reliability = new ReliabilityExperiment(1, 5, 5, FailureModel.INDEPENDENT);
         DetectionRecord record = new DetectionRecord(
                 1, 5, 5, 1, List.of(hasty), reliability.repairs(), reliability.formulas(), List.of(ring));
         String page = DetectionPage.draw(record);
         assertThat(page)
                 .contains("misleads", "suspect-millis=600", "ring", "MTTR")
                 .doesNotContain("NaN", "Infinity");
-        assertThat(page.split("<svg", -1)).hasSizeGreaterThan(Trouble.values().length + 1);
+        assertThat(page.split("<svg", -1)).hasSizeGreaterThan(Disturbance.values().length + 1);
     }
 }

@@ -7,9 +7,9 @@ import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.search.Happening.Event;
-import dev.faultline.search.Happening.Healed;
-import dev.faultline.search.Happening.Injected;
+import dev.faultline.search.RunEvent.Event;
+import dev.faultline.search.RunEvent.Healed;
+import dev.faultline.search.RunEvent.Injected;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,14 +41,14 @@ class BurstsTest {
                 1,
                 null,
                 null);
-        Reactions reactions = new Reactions();
-        reactions.add(Reactions.of(List.of(
+        ReactionTimes reactions = new ReactionTimes();
+        reactions.add(ReactionTimes.of(List.of(
                 new Injected(0, kill),
                 new Event(electionMillis * MILLI, "n2", "leads"),
                 new Healed(healed, kill),
                 new Event(healed + electionMillis * MILLI, "n1", "follows"))));
-        Space space = new Space(List.of(Faults.named("kill")), List.of(targets), NODES, TIME, false, 1);
-        return new Bursts(space, reactions, new Seed(seed).dice()).schedule();
+        SearchSpace space = new SearchSpace(List.of(Faults.named("kill")), List.of(targets), NODES, TIME, false, 1);
+        return new FaultBurstGenerator(space, reactions, new Seed(seed).dice()).schedule();
     }
 
     @Test

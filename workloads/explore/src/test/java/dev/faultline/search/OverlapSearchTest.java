@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OverlapSearchTest {
-    private static Space space(int overlap) {
-        return Space.of(
+    private static SearchSpace space(int overlap) {
+        return SearchSpace.of(
                 new TestBuilder(new SingleLeader(), new Register())
                         .faults(List.of("kill", "partition", "pause"))
                         .overlap(overlap)
@@ -43,9 +43,10 @@ class OverlapSearchTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void bursts_overlap_as_many_faults_as_the_user_allows(int overlap) {
-        Space space = space(overlap);
+        SearchSpace space = space(overlap);
         assertThat(IntStream.range(0, 10)
-                        .map(seed -> most(new Bursts(space, new Reactions(), new Seed(seed).dice()).schedule()))
+                        .map(seed -> most(
+                                new FaultBurstGenerator(space, new ReactionTimes(), new Seed(seed).dice()).schedule()))
                         .max())
                 .hasValue(overlap);
     }
@@ -53,9 +54,9 @@ class OverlapSearchTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void mutations_of_a_schedule_without_overlap_reach_the_limit_and_keep_it(int overlap) {
-        List<Scheduled> serial = new Bursts(space(1), new Reactions(), new Seed(1).dice()).schedule();
-        Scene scene = new Scene();
-        scene.see(new Happening.Event(0, "n1", "leads"));
+        List<Scheduled> serial = new FaultBurstGenerator(space(1), new ReactionTimes(), new Seed(1).dice()).schedule();
+        CoverageExtractor scene = new CoverageExtractor();
+        scene.see(new RunEvent.Event(0, "n1", "leads"));
         Corpus corpus = new Corpus();
         corpus.count(scene.reach());
         corpus.keep(new Corpus.Entry(new Seed(1), null, serial, scene.reach()));

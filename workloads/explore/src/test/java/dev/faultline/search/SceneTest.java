@@ -2,23 +2,26 @@ package dev.faultline.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.search.Happening.Event;
-import dev.faultline.search.Happening.Message;
+import dev.faultline.search.RunEvent.Event;
+import dev.faultline.search.RunEvent.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SceneTest {
-    private static Reach of(Happening... happenings) {
-        Scene scene = new Scene();
+    private static RunCoverage of(RunEvent... happenings) {
+        CoverageExtractor scene = new CoverageExtractor();
         List.of(happenings).forEach(scene::see);
         return scene.reach();
     }
 
     @Test
     void who_does_something_is_nothing_new_and_who_is_who_is() {
-        Reach first = of(new Event(1, "n1", "leads"), new Event(2, "n2", "suspects"), new Event(3, "n2", "leads"));
-        Reach renamed = of(new Event(7, "n5", "leads"), new Event(8, "n3", "suspects"), new Event(9, "n3", "leads"));
-        Reach other = of(new Event(1, "n1", "leads"), new Event(2, "n2", "suspects"), new Event(3, "n1", "leads"));
+        RunCoverage first =
+                of(new Event(1, "n1", "leads"), new Event(2, "n2", "suspects"), new Event(3, "n2", "leads"));
+        RunCoverage renamed =
+                of(new Event(7, "n5", "leads"), new Event(8, "n3", "suspects"), new Event(9, "n3", "leads"));
+        RunCoverage other =
+                of(new Event(1, "n1", "leads"), new Event(2, "n2", "suspects"), new Event(3, "n1", "leads"));
         assertThat(renamed.features()).isEqualTo(first.features());
         assertThat(other.features()).isNotEqualTo(first.features());
     }
@@ -26,7 +29,7 @@ class SceneTest {
     @Test
     void how_often_counts_in_steps_of_two() {
         Event same = new Event(1, "n1", "snapshots");
-        Reach four = of(same, same, same, same);
+        RunCoverage four = of(same, same, same, same);
         assertThat(of(same, same, same, same, same).features()).isEqualTo(four.features());
         assertThat(of(same, same, same, same, same, same, same, same).features())
                 .isNotEqualTo(four.features());
@@ -45,8 +48,9 @@ class SceneTest {
 
     @Test
     void lines_of_logs_that_differ_in_numbers_are_of_one_kind() {
-        assertThat(LogLines.kind("2026-01-02T03:04:05 member 8e9e05c52164694d lost its leader in term 7"))
-                .isEqualTo(LogLines.kind("2026-02-01T23:14:55 member 91bc3c398fb3c146 lost its leader in term 12"))
-                .isNotEqualTo(LogLines.kind("2026-02-01T23:14:55 member 91bc3c398fb3c146 won an election in term 12"));
+        assertThat(LogFeatures.kind("2026-01-02T03:04:05 member 8e9e05c52164694d lost its leader in term 7"))
+                .isEqualTo(LogFeatures.kind("2026-02-01T23:14:55 member 91bc3c398fb3c146 lost its leader in term 12"))
+                .isNotEqualTo(
+                        LogFeatures.kind("2026-02-01T23:14:55 member 91bc3c398fb3c146 won an election in term 12"));
     }
 }

@@ -52,7 +52,8 @@ class OverlapShrinkingTest {
                 new AskedOperation(4_999_600_000L, 0, new Operation("read", null)));
         Candidate candidate = candidate(kill("n1", 1000, 5000), kill("n2", 2000, 3000), kill("n3", 5000, 6000))
                 .with(new AskedOperations(load, List.of()));
-        assertThat(times(Times.closer(candidate, Duration.ofMillis(50)).faults()))
+        assertThat(times(TimelineShrinker.closer(candidate, Duration.ofMillis(50))
+                        .faults()))
                 .containsExactly("n1 51-202", "n2 101-151", "n3 202-252");
     }
 

@@ -25,6 +25,6 @@ class TimesTest {
         Scheduled kill =
                 new Scheduled(1, new Kill(new TreeSet<>(List.of("n1"))), Duration.ofSeconds(2), Duration.ofSeconds(5));
         Candidate all = new Candidate(List.of(kill), new AskedOperations(at(100, 1900, 2100, 4000), at(0)), 3, 3, 1);
-        assertThat(Times.aroundFaults(all).asked()).isEqualTo(new AskedOperations(at(1900, 2100), at(0)));
+        assertThat(TimelineShrinker.aroundFaults(all).asked()).isEqualTo(new AskedOperations(at(1900, 2100), at(0)));
     }
 }

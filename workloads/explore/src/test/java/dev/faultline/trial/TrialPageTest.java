@@ -25,20 +25,20 @@ class TrialPageTest {
     @Test
     void a_trial_that_went_well_says_so_in_one_line() throws Exception {
         TrialRecord trial = trial(true, "");
-        assertThat(TrialFigures.headline(trial).replace('\u00a0', ' '))
+        assertThat(SelfTestSummary.headline(trial).replace('\u00a0', ' '))
                 .isEqualTo("16 of 16 seeded bugs found, 2,000 runs without a bug, no false positive, no vacuous pass");
-        assertThat(TrialFigures.verdict(trial)).isEqualTo(VerdictKind.VALID);
+        assertThat(SelfTestSummary.verdict(trial)).isEqualTo(VerdictKind.VALID);
         assertThat(page(trial)).contains("✓ found", "12 of 12 valid").doesNotContain("not found", "were not VALID");
     }
 
     @Test
     void a_bug_that_was_missed_and_a_false_alarm_are_told_with_their_commands() throws Exception {
         TrialRecord trial = trial(false, "");
-        assertThat(TrialFigures.headline(trial).replace('\u00a0', ' '))
+        assertThat(SelfTestSummary.headline(trial).replace('\u00a0', ' '))
                 .isEqualTo(
                         "15 of 16 seeded bugs found, 2,000 runs without a bug, 1 false positive, 2 vacuous passes, 1 unknown,"
                                 + " 1 crash of the harness");
-        assertThat(TrialFigures.verdict(trial)).isEqualTo(VerdictKind.INVALID);
+        assertThat(SelfTestSummary.verdict(trial)).isEqualTo(VerdictKind.INVALID);
         assertThat(page(trial)).contains("✕ not found", "✕ INVALID", "? UNKNOWN", "--seed 77", "were not VALID: 2");
         assertThat(TrialTable.lines(trial))
                 .anyMatch(line -> line.contains("NOT FOUND"))
@@ -48,7 +48,7 @@ class TrialPageTest {
     @Test
     void a_trial_of_nothing_did_not_pass() throws Exception {
         TrialRecord none = new TrialRecord("2026-11-23", "0.1", "1", 0, 2, List.of(), List.of());
-        assertThat(TrialFigures.verdict(none)).isEqualTo(VerdictKind.UNKNOWN);
+        assertThat(SelfTestSummary.verdict(none)).isEqualTo(VerdictKind.UNKNOWN);
         assertThat(TrialTable.lines(none)).containsExactly("no run without a bug.");
         assertThat(page(none)).contains("No seeded bug was tested", "No correct configuration was tested");
     }

@@ -80,38 +80,41 @@ public final class Failure {
         History history = Histories.read(run.shown().history());
         TestRecord record = Json.read(run.test(), TestRecord.class);
         FaultsRecord faults = Json.read(run.faults(), FaultsRecord.class);
-        Focus focus = focus(history, faults, record.originNanos(), clock);
-        Window window = window(focus, filter);
+        FailurePoint focus = focus(history, faults, record.originNanos(), clock);
+        TraceWindow window = window(focus, filter);
         Tracer tracer = observe(world -> new Tracer(world, window, filter, record.originNanos()), clock);
         History traced = filter.limitsTime() ? Histories.read(run.history()) : history;
         return filter.applyTo(
-                new Traced(tracer, focus).trace(traced, faults, record.nodes(), !window.equals(focus.window())));
+                new TraceBuilder(tracer, focus).trace(traced, faults, record.nodes(), !window.equals(focus.window())));
     }
 
-    private Window window(Focus focus, TraceFilter filter) {
+    private TraceWindow window(FailurePoint focus, TraceFilter filter) {
         if (filter.limitsTime()) {
-            return Window.between(
+            return TraceWindow.between(
                     filter.from(), filter.to(), filter.from() == Long.MIN_VALUE ? filter.to() : filter.from());
         }
         return ShrunkTest.isShrunk(test)
-                ? Window.between(Long.MIN_VALUE, Long.MAX_VALUE, focus.window().focus())
+                ? TraceWindow.between(
+                        Long.MIN_VALUE, Long.MAX_VALUE, focus.window().focus())
                 : focus.window();
     }
 
-    private Focus focus(History history, FaultsRecord faults, long origin, Clock clock) throws InterruptedException {
+    private FailurePoint focus(History history, FaultsRecord faults, long origin, Clock clock)
+            throws InterruptedException {
         VerdictRecord verdict = Json.read(run.verdict(), VerdictRecord.class);
-        Optional<Focus> focus = Focus.onViolation(verdict, history).or(() -> Focus.onFatalEvent(run, verdict));
+        Optional<FailurePoint> focus =
+                FailurePoint.onViolation(verdict, history).or(() -> FailurePoint.onFatalEvent(run, verdict));
         List<String> messages = Symptoms.fatalMessages(verdict);
         if (focus.isEmpty() && !messages.isEmpty()) {
             focus = observe(world -> new FatalOutput(messages, origin), clock)
                     .first()
-                    .map(Focus::on);
+                    .map(FailurePoint::on);
         }
         if (focus.isEmpty() && CauseCodes.hasOutage(verdict)) {
             focus = Outage.longest(history, test.workload().answers(), verdict.sentence())
-                    .map(outage -> Focus.on(outage.mark(faults)));
+                    .map(outage -> FailurePoint.on(outage.mark(faults)));
         }
-        return focus.orElseGet(() -> Focus.onEnd(history, faults));
+        return focus.orElseGet(() -> FailurePoint.onEnd(history, faults));
     }
 
     /** Replays the run, and returns its observer. */

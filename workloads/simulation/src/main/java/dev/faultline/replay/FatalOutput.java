@@ -20,9 +20,9 @@ final class FatalOutput implements Observer, OutputListener {
 
     @Override
     public void printed(long nanos, int node, String line) {
-        if (first.isEmpty() && messages.stream().anyMatch(message -> message.startsWith(Focus.start(line)))) {
+        if (first.isEmpty() && messages.stream().anyMatch(message -> message.startsWith(FailurePoint.start(line)))) {
             first = Optional.of(new StoryRecord.Event(
-                    nanos - origin, "n" + node, StoryRecord.Event.PRINTS, MessageWords.cut(line)));
+                    nanos - origin, "n" + node, StoryRecord.Event.PRINTS, MessageFormatter.cut(line)));
         }
     }
 

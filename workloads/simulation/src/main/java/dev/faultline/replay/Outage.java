@@ -3,7 +3,7 @@ package dev.faultline.replay;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.internal.Durations;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.StoryRecord;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ record Outage(String node, List<Operation> requests, boolean ends) {
                 continue;
             }
             String key = node + " " + request.function();
-            if (Reply.to(request, answers).serves()) {
+            if (ReplyCategory.to(request, answers).serves()) {
                 Optional.ofNullable(open.remove(key))
                         .ifPresent(over -> outages.add(new Outage(node, over.requests, true)));
             } else {

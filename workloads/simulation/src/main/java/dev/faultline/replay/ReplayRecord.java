@@ -14,8 +14,8 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.Decision;
 import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.TimingDecision;
 import dev.faultline.systems.leader.ProgramVersion;
 import dev.faultline.systems.simulated.SimulatedSystem;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ public record ReplayRecord(
         String verdict,
         String sentence,
         List<Violated> violations,
-        List<Decision> decisions) {
+        List<TimingDecision> decisions) {
     public ReplayRecord {
         requireNonNull(programVersion, "programVersion is missing");
         requireNonNull(version, "version is missing");

@@ -23,21 +23,21 @@ final class Tracer implements Observer, OutputListener {
     static final int ENTRIES_MAX = 20_000;
 
     private final World world;
-    private final Window window;
+    private final TraceWindow window;
     private final long origin;
     private final TraceFilter filter;
-    private final Excerpt<Sent> messages;
+    private final TraceExcerpt<Sent> messages;
     private final Map<Long, Sent> underWay = new HashMap<>();
-    private final Excerpt<StoryRecord.Event> events;
+    private final TraceExcerpt<StoryRecord.Event> events;
 
     /** @param origin the world's time when the history's clock was 0, in nanoseconds */
-    Tracer(World world, Window window, TraceFilter filter, long origin) {
+    Tracer(World world, TraceWindow window, TraceFilter filter, long origin) {
         this.world = world;
         this.window = window;
         this.origin = origin;
         this.filter = filter;
-        this.messages = new Excerpt<>(ENTRIES_MAX, window.focus(), sent -> sent.at);
-        this.events = new Excerpt<>(ENTRIES_MAX, window.focus(), StoryRecord.Event::time);
+        this.messages = new TraceExcerpt<>(ENTRIES_MAX, window.focus(), sent -> sent.at);
+        this.events = new TraceExcerpt<>(ENTRIES_MAX, window.focus(), StoryRecord.Event::time);
     }
 
     /** A sent message and its outcome. */
@@ -63,7 +63,7 @@ final class Tracer implements Observer, OutputListener {
     public void sent(long nanos, int from, int to, long packet, byte[] message) {
         long at = nanos - origin;
         if (window.contains(at) && (filter.includes(name(from)) || filter.includes(name(to)))) {
-            Sent sent = new Sent(at, from, to, packet, MessageWords.of(world, from, to, message));
+            Sent sent = new Sent(at, from, to, packet, MessageFormatter.of(world, from, to, message));
             underWay.put(packet, sent);
             keep(sent);
         }
@@ -143,15 +143,15 @@ final class Tracer implements Observer, OutputListener {
 
     private void event(long nanos, int node, String kind, String text) {
         if (nanos - origin <= window.until() && filter.includes(name(node))) {
-            events.add(new StoryRecord.Event(nanos - origin, name(node), kind, MessageWords.cut(text)));
+            events.add(new StoryRecord.Event(nanos - origin, name(node), kind, MessageFormatter.cut(text)));
         }
     }
 
     /** The part of the window of which nothing was discarded. */
-    Window covered() {
+    TraceWindow covered() {
         long from = Math.max(window.from(), Math.max(messages.from(), events.from()));
         long to = Math.min(window.to(), Math.min(messages.to(), events.to()));
-        return new Window(from, to, window.until() > window.to() ? window.until() : to, window.focus());
+        return new TraceWindow(from, to, window.until() > window.to() ? window.until() : to, window.focus());
     }
 
     /** The messages in the order in which they were sent. */

@@ -4,7 +4,7 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.disk.BreakDisk;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.node.sim.CrashReport;
 import dev.faultline.node.sim.DiskCounters;
 import dev.faultline.node.sim.SimulatedDisk;
@@ -25,7 +25,7 @@ final class SimulatedBadDisk implements Injection {
     private final Field field;
     private final World world;
     private final BreakDisk fault;
-    private final Victims victims;
+    private final StoppedProcesses victims;
     private final Map<String, Long> before = new TreeMap<>();
     private final Map<String, Long> after = new TreeMap<>();
     private final Map<String, String> ends = new TreeMap<>();
@@ -37,7 +37,7 @@ final class SimulatedBadDisk implements Injection {
         this.field = field;
         this.world = cluster.world();
         this.fault = fault;
-        this.victims = new Victims(field, cluster, fault.targets());
+        this.victims = new StoppedProcesses(field, cluster, fault.targets());
         for (String name : fault.targets()) {
             before.put(name, count(disk(name).counters()));
             spoil(disk(name));
@@ -53,7 +53,7 @@ final class SimulatedBadDisk implements Injection {
         switch (fault.shape()) {
             case "slow" -> disk.slowBy(fault.amount() * MILLI);
             case "eio" -> {
-                if (!Behavior.of(field.options()).keepsEarlierSyncs()) {
+                if (!ReleaseBehavior.of(field.options()).keepsEarlierSyncs()) {
                     disk.failSyncsAsIn04();
                 }
                 disk.fail(0, fault.amount() / PERMILLE, fault.amount() / PERMILLE);

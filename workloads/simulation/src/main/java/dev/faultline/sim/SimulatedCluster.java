@@ -15,7 +15,7 @@ import dev.faultline.harness.metrics.TellsEvents;
 import dev.faultline.harness.metrics.TellsLoad;
 import dev.faultline.harness.net.Network;
 import dev.faultline.harness.run.internal.checks.ReportedChecks;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.internal.CheckRecord;
@@ -63,7 +63,7 @@ public final class SimulatedCluster
     /** The nodes on which a trap has failed a call, until its heal. */
     private final Set<Integer> refusing = new HashSet<>();
 
-    Behavior behavior = Behavior.of(Map.of());
+    ReleaseBehavior behavior = ReleaseBehavior.of(Map.of());
     private Runnable beforeScheduling = () -> {};
     private long connections;
     private boolean membersFaulted;

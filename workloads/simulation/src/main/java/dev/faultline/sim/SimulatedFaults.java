@@ -59,10 +59,10 @@ final class SimulatedFaults {
 
     private static Injection disk(BreakDisk disk, Field field, SimulatedCluster cluster) {
         if (KILLING.contains(disk.shape())) {
-            return new SimulatedLoss(field, cluster, disk);
+            return new SimulatedPowerLoss(field, cluster, disk);
         }
         return DAMAGING.contains(disk.shape())
-                ? new SimulatedDamage(field, cluster, disk)
+                ? new SimulatedCorruption(field, cluster, disk)
                 : new SimulatedBadDisk(field, cluster, disk);
     }
 

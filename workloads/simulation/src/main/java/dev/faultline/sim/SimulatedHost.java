@@ -4,7 +4,7 @@ import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ShellException;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Reply;
 import dev.faultline.harness.time.VirtualTime;
@@ -110,7 +110,7 @@ final class SimulatedHost implements ReferenceHost, ProgramHost.Simulated, Shell
     }
 
     @Override
-    public Behavior behavior() {
+    public ReleaseBehavior behavior() {
         return cluster.behavior;
     }
 

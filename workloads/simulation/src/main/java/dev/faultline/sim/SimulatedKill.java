@@ -16,14 +16,14 @@ import java.util.TreeMap;
  */
 final class SimulatedKill implements Injection {
     private final Field field;
-    private final Victims victims;
+    private final StoppedProcesses victims;
     private final Map<String, CrashReport> reports = new TreeMap<>();
     private final long from;
     private long to;
 
     SimulatedKill(Field field, SimulatedCluster cluster, SortedSet<String> targets) {
         this.field = field;
-        this.victims = new Victims(field, cluster, targets);
+        this.victims = new StoppedProcesses(field, cluster, targets);
         targets.forEach(name -> reports.put(name, cluster.world().crash(SimulatedCluster.number(name))));
         this.from = field.clock().nanos();
     }

@@ -26,14 +26,14 @@ final class SimulatedLinks implements Network {
     private static final long MICROS_PER_SECOND = 1_000_000;
 
     private final SimulatedNetwork network;
-    private final Datagrams datagrams;
-    final Probes probes;
+    private final ProbeDatagrams datagrams;
+    final LinkProbes probes;
     private final SortedMap<String, String> force = new TreeMap<>();
 
     SimulatedLinks(SimulatedCluster cluster) {
         this.network = cluster.world().network();
-        this.datagrams = new Datagrams(cluster);
-        this.probes = new Probes(network, cluster.time());
+        this.datagrams = new ProbeDatagrams(cluster);
+        this.probes = new LinkProbes(network, cluster.time());
     }
 
     private static int number(String node) {

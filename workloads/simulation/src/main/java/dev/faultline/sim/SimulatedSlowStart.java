@@ -15,7 +15,7 @@ final class SimulatedSlowStart implements Injection {
     private final Field field;
     private final World world;
     private final SlowStart slow;
-    private final Victims victims;
+    private final StoppedProcesses victims;
     private final SortedMap<String, Double> factors = new TreeMap<>();
     private final long from;
     private long to;
@@ -24,7 +24,7 @@ final class SimulatedSlowStart implements Injection {
         this.field = field;
         this.world = cluster.world();
         this.slow = slow;
-        this.victims = new Victims(field, cluster, slow.targets());
+        this.victims = new StoppedProcesses(field, cluster, slow.targets());
         for (String name : slow.targets()) {
             world.exit(SimulatedCluster.number(name));
             world.slow(SimulatedCluster.number(name), factor());

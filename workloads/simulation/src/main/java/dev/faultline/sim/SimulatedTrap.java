@@ -4,7 +4,7 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.Trigger.FileCall;
-import dev.faultline.harness.fault.internal.trap.Loss;
+import dev.faultline.harness.fault.internal.trap.LostData;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.store.internal.CrashPoints;
@@ -23,7 +23,7 @@ final class SimulatedTrap implements Injection {
     private final Trap trap;
     private final String name;
     private final int node;
-    private final Victims victims;
+    private final StoppedProcesses victims;
     private final Set<Integer> refusing;
     private final @Nullable CrashReport report;
     private final long from;
@@ -36,7 +36,7 @@ final class SimulatedTrap implements Injection {
         this.trap = trap;
         this.name = trap.targets().first();
         this.node = SimulatedCluster.number(name);
-        this.victims = new Victims(field, cluster, trap.targets());
+        this.victims = new StoppedProcesses(field, cluster, trap.targets());
         this.refusing = cluster.refusing();
         if (trap.effect().isError()) {
             refusing.add(node);
@@ -85,7 +85,7 @@ final class SimulatedTrap implements Injection {
         String outcome;
         if (report != null) {
             numbers.put("lost", report.lost());
-            numbers.put(Loss.TORN, report.files().stream().anyMatch(file -> file.tornLength() > 0));
+            numbers.put(LostData.TORN, report.files().stream().anyMatch(file -> file.tornLength() > 0));
             outcome = "; " + victims.told(name) + "; " + SimulatedKill.lost(report);
         } else {
             outcome = trap.effect() == TrapEffect.DELAY

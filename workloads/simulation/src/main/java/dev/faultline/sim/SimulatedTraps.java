@@ -38,11 +38,11 @@ final class SimulatedTraps implements Traps {
     private final TrapWatcher.Owner owner;
     private final IntFunction<TrapEffect> effects;
     private final Map<String, Predicate<String>> globs = new HashMap<>();
-    private final Map<Integer, Held> held = new HashMap<>();
+    private final Map<Integer, TrappedCall> held = new HashMap<>();
     private boolean closed;
 
     /** The latest call of a node that sprang a trap. */
-    private record Held(int trap, long incarnation, long reached, boolean crashes) {}
+    private record TrappedCall(int trap, long incarnation, long reached, boolean crashes) {}
 
     SimulatedTraps(SimulatedCluster cluster, TrapWatcher.Owner owner, IntFunction<TrapEffect> effects) {
         this.cluster = cluster;
@@ -84,7 +84,7 @@ final class SimulatedTraps implements Traps {
         TrapEffect effect = effects.apply(trap);
         SimulatedDisk disk = world.disk(node);
         long reached = disk.hold(effect.crashes() ? CLAIM_NANOS : 1);
-        held.put(node, new Held(trap, world.incarnation(node), reached, effect.crashes()));
+        held.put(node, new TrappedCall(trap, world.incarnation(node), reached, effect.crashes()));
         if (!effect.crashes()) {
             world.pause(node);
         }
@@ -113,7 +113,7 @@ final class SimulatedTraps implements Traps {
         }
     }
 
-    private Optional<Held> holding(int node) {
+    private Optional<TrappedCall> holding(int node) {
         return Optional.ofNullable(held.get(node))
                 .filter(call -> world.runs(node) && call.incarnation() == world.incarnation(node))
                 .filter(call ->
@@ -123,7 +123,8 @@ final class SimulatedTraps implements Traps {
     /** Waits for the syncs that the process had to finish before it reached the call. */
     @Override
     public boolean claim(Node node, int number) {
-        Optional<Held> call = holding(SimulatedCluster.number(node.name())).filter(one -> one.trap() == number);
+        Optional<TrappedCall> call =
+                holding(SimulatedCluster.number(node.name())).filter(one -> one.trap() == number);
         call.ifPresent(
                 one -> cluster.time().pause(one.reached() - cluster.time().nanos()));
         return call.isPresent();

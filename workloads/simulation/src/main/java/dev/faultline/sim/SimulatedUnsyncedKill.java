@@ -37,7 +37,7 @@ final class SimulatedUnsyncedKill implements Injection {
     private final Field field;
     private final World world;
     private final VirtualScheduler scheduler;
-    private final Victims victims;
+    private final StoppedProcesses victims;
     private final Optional<String> last;
     private final Map<String, CrashReport> reports = new TreeMap<>();
 
@@ -52,7 +52,7 @@ final class SimulatedUnsyncedKill implements Injection {
         this.field = field;
         this.world = cluster.world();
         this.scheduler = cluster.time().scheduler();
-        this.victims = new Victims(field, cluster, fault.targets());
+        this.victims = new StoppedProcesses(field, cluster, fault.targets());
         this.last = Optional.of(leader().orElse(fault.targets().last()))
                 .filter(name -> fault.targets().size() > 1 && fault.targets().contains(name));
         Set<String> first = new TreeSet<>(fault.targets());

@@ -7,7 +7,7 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.executor.Supervision;
+import dev.faultline.harness.run.internal.executor.ProviderHooks;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.node.sim.Observer;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates simulated clusters. Clusters with the same seed behave identically, and any number of them can run at once.
  */
-public final class SimulationProvider implements Provider, Supervision.Source {
+public final class SimulationProvider implements Provider, ProviderHooks.Source {
     private final Seed seed;
     private final @Nullable Duration latency;
     private final @Nullable Function<World, Observer> watcher;
@@ -53,8 +53,8 @@ public final class SimulationProvider implements Provider, Supervision.Source {
     }
 
     @Override
-    public Supervision supervise(Test test, Clock clock) {
-        return preparation != null ? () -> this : new SupervisedRun(this, test, clock, null);
+    public ProviderHooks supervise(Test test, Clock clock) {
+        return preparation != null ? () -> this : new SimulationHooks(this, test, clock, null);
     }
 
     @Override

@@ -14,13 +14,16 @@ import org.junit.jupiter.api.Test;
 /** What nodes say, as a story tells it. */
 class TracerTest {
     private final Tracer tracer = new Tracer(
-            new World(new EventQueue(), Dice.source(1), WorldOptions.calm()), Window.around(0), TraceFilter.NONE, 0);
+            new World(new EventQueue(), Dice.source(1), WorldOptions.calm()),
+            TraceWindow.around(0),
+            TraceFilter.NONE,
+            0);
 
     @Test
     void too_many_entries_are_cut_around_the_failure_and_the_trace_is_no_longer_whole() {
         Tracer whole = new Tracer(
                 new World(new EventQueue(), Dice.source(1), WorldOptions.calm()),
-                Window.between(Long.MIN_VALUE, Long.MAX_VALUE, 30_000),
+                TraceWindow.between(Long.MIN_VALUE, Long.MAX_VALUE, 30_000),
                 TraceFilter.NONE,
                 0);
         for (long at = 0; at < 60_000; at++) {
@@ -28,7 +31,7 @@ class TracerTest {
         }
 
         assertThat(whole.events()).hasSize(Tracer.ENTRIES_MAX);
-        assertThat(whole.covered()).isEqualTo(Window.between(15_000, 35_001, 30_000));
+        assertThat(whole.covered()).isEqualTo(TraceWindow.between(15_000, 35_001, 30_000));
     }
 
     @Test

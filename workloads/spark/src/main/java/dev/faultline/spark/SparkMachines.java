@@ -1,6 +1,6 @@
 package dev.faultline.spark;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.machines.Machines;
 import dev.faultline.spark.driver.Frames;
 import java.io.BufferedInputStream;
@@ -61,7 +61,7 @@ final class SparkMachines implements Machines {
             machines.close();
             throw new IOException(errorLine(log), e);
         }
-        Daemons.start("spark", machines::listen);
+        DaemonThreads.start("spark", machines::listen);
         return machines;
     }
 

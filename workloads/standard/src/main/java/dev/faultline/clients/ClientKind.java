@@ -43,6 +43,7 @@ public record ClientKind(Set<Class<?>> services, Object offered, List<Option> op
             throw new IllegalArgumentException("workloads: applies only to a client program; Faultline"
                     + " knows which workloads its built-in clients support");
         }
-        return new ClientKind(services, new Knowing(clients, Set.copyOf(workloads)), options, actions);
+        return new ClientKind(
+                services, new WorkloadRestrictedClients(clients, Set.copyOf(workloads)), options, actions);
     }
 }

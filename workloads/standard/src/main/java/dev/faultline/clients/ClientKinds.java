@@ -1,7 +1,7 @@
 package dev.faultline.clients;
 
 import dev.faultline.clients.command.Command;
-import dev.faultline.clients.internal.Programs;
+import dev.faultline.clients.internal.ExecutableLookup;
 import dev.faultline.clients.internal.http.HttpClients;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Ports;
@@ -142,7 +142,7 @@ public final class ClientKinds {
         if (words.isEmpty()) {
             throw wrong("the list is empty");
         }
-        Path program = Programs.find("client", String.valueOf(words.get(0)), folder);
+        Path program = ExecutableLookup.find("client", String.valueOf(words.get(0)), folder);
         List<Address> arguments = words.stream()
                 .skip(1)
                 .map(word -> new Address(String.valueOf(word), ports.client()))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.ProcessId;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.workloads.tasks.TasksOnce;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,9 +26,9 @@ class ExpectedRefusalsTest {
         "REFUSED, FAIL, DefiniteFailure: ERROR: canceling statement due to lock timeout",
         "REFUSED, FAIL, DefiniteFailure: etcdserver: invalid auth token",
     })
-    void only_the_refusals_of_a_healthy_system_are_answers(Reply expected, Outcome outcome, String error) {
+    void only_the_refusals_of_a_healthy_system_are_answers(ReplyCategory expected, Outcome outcome, String error) {
         Operation call = new Operation(ProcessId.client(0), "submit", 1L, null, outcome, 0, 1, 0, 1, "n1", error);
 
-        assertThat(Reply.to(call, new TasksOnce().answers())).isEqualTo(expected);
+        assertThat(ReplyCategory.to(call, new TasksOnce().answers())).isEqualTo(expected);
     }
 }

@@ -2,8 +2,8 @@ package dev.faultline.checkers.explain.internal;
 
 import static dev.faultline.checkers.explain.internal.PictureText.capital;
 
-import dev.faultline.checkers.explain.internal.Mark.Look;
 import dev.faultline.checkers.explain.internal.Picture.Step;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
 import dev.faultline.checkers.internal.Evidence;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ final class CyclePicture {
 
     private CyclePicture() {}
 
-    static Picture of(Scene scene, Evidence.Cycle cycle) {
+    static Picture of(ViolationContext scene, Evidence.Cycle cycle) {
         List<Card> cards = new ArrayList<>();
         List<Step> steps = new ArrayList<>();
         for (Evidence.Dependency edge : cycle.edges()) {
@@ -28,7 +28,7 @@ final class CyclePicture {
                     op.map(PictureOperation::who).orElse(""),
                     op.isPresent() && !op.get().isOk(),
                     edge));
-            Mark mark = op.map(known -> known.mark(Look.BAR)).orElse(new Mark(Look.BAR, "", 0, 0, ""));
+            TimelineMark mark = op.map(known -> known.mark(Look.BAR)).orElse(new TimelineMark(Look.BAR, "", 0, 0, ""));
             steps.add(new Step(
                     edge.from() + " must come before " + edge.to(),
                     capital(edge.reason().sentence()) + ".",
@@ -46,7 +46,7 @@ final class CyclePicture {
         steps.add(new Step(
                 "So " + (pair ? "neither" : "none of them") + " can come first",
                 detail,
-                new Mark(Look.GROUP, "", from, to, "")));
+                new TimelineMark(Look.GROUP, "", from, to, "")));
         Picture.View view = new Picture.View(
                 "Each must come before the " + (pair ? "other" : "next"),
                 "only the steps that matter",

@@ -1,8 +1,8 @@
 package dev.faultline.checkers.explain.internal;
 
-import dev.faultline.checkers.explain.internal.Mark.Look;
 import dev.faultline.checkers.explain.internal.Picture.Step;
 import dev.faultline.checkers.explain.internal.Picture.View;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,8 +21,8 @@ public final class LaneBuilder {
     private static final int FAULT_STEPS_MAX = 2;
     private static final int PERIODS_MAX = 100;
 
-    private final Scene scene;
-    private final List<Mark> marks = new ArrayList<>();
+    private final ViolationContext scene;
+    private final List<TimelineMark> marks = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final Map<Look, String> legend = new LinkedHashMap<>();
 
@@ -30,35 +30,35 @@ public final class LaneBuilder {
     record Lanes(
             boolean toScale,
             boolean timed,
-            List<Scene.Node> rows,
-            List<Scene.Fault> faults,
-            List<Mark> marks,
+            List<ViolationContext.Node> rows,
+            List<ViolationContext.Fault> faults,
+            List<TimelineMark> marks,
             Map<Look, String> legend) {}
 
-    public LaneBuilder(Scene scene) {
+    public LaneBuilder(ViolationContext scene) {
         this.scene = scene;
     }
 
-    public void add(Mark mark) {
+    public void add(TimelineMark mark) {
         marks.add(mark);
     }
 
     /** Adds marks of one look with an entry in the legend. Of too many it takes an even sample, and says so. */
-    public <T> void points(String meaning, List<T> all, Function<T, Mark> mark) {
+    public <T> void points(String meaning, List<T> all, Function<T, TimelineMark> mark) {
         int stride = (all.size() + POINTS_MAX - 1) / POINTS_MAX;
         for (int i = 0; i < all.size(); i += stride) {
-            Mark point = mark.apply(all.get(i));
+            TimelineMark point = mark.apply(all.get(i));
             marks.add(point);
             legend.put(point.look(), meaning + (stride > 1 ? " (1 in " + stride + " drawn)" : ""));
         }
     }
 
-    public void step(String title, String detail, Mark mark) {
+    public void step(String title, String detail, TimelineMark mark) {
         steps.add(new Step(title, detail, mark));
     }
 
     /** Inserts a step among the others by its time, and after those that may have ended before it happened. */
-    private void insert(String title, String detail, Mark mark, long happenedBy) {
+    private void insert(String title, String detail, TimelineMark mark, long happenedBy) {
         int place = (int) steps.stream()
                 .takeWhile(
                         step -> step.mark().from() < mark.from() || step.mark().to() < happenedBy)
@@ -67,16 +67,18 @@ public final class LaneBuilder {
     }
 
     /** Inserts steps for the last of these faults. A fault without a proof gets only its band. */
-    public void faultSteps(List<Scene.Fault> faults) {
-        List<Scene.Fault> proved = faults.stream().filter(Scene.Fault::proved).toList();
-        for (Scene.Fault fault : proved.subList(Math.max(0, proved.size() - FAULT_STEPS_MAX), proved.size())) {
+    public void faultSteps(List<ViolationContext.Fault> faults) {
+        List<ViolationContext.Fault> proved =
+                faults.stream().filter(ViolationContext.Fault::proved).toList();
+        for (ViolationContext.Fault fault :
+                proved.subList(Math.max(0, proved.size() - FAULT_STEPS_MAX), proved.size())) {
             String delay = fault.effectFrom() > fault.from() ? ", in effect by " + scene.at(fault.effectFrom()) : "";
             String detail =
                     PictureText.capital(scene.period(fault.from(), fault.to())) + delay + ". Its effect was proved.";
             insert(
                     fault.action(),
                     detail,
-                    new Mark(Look.FAULT, "", fault.from(), fault.to(), fault.label()),
+                    new TimelineMark(Look.FAULT, "", fault.from(), fault.to(), fault.label()),
                     fault.effectFrom());
         }
     }
@@ -91,14 +93,14 @@ public final class LaneBuilder {
                 .ifPresent(entry -> electionStep(entry.getKey(), entry.getValue()));
     }
 
-    private void electionStep(String node, Scene.Role role) {
+    private void electionStep(String node, ViolationContext.Role role) {
         String when = role.earliest() < role.from()
                 ? "Between " + scene.at(role.earliest()) + " and " + scene.at(role.from()) + ": roles were polled."
                 : "At " + scene.at(role.from()) + ", as it reported.";
         insert(
                 node + " became the " + role.text(),
                 when,
-                new Mark(Look.PIN, node, role.from(), role.from(), node + " takes over"),
+                new TimelineMark(Look.PIN, node, role.from(), role.from(), node + " takes over"),
                 role.from());
     }
 
@@ -112,7 +114,7 @@ public final class LaneBuilder {
         long to = steps.stream()
                 .map(Step::mark)
                 .filter(mark -> mark.look() != Look.FAULT)
-                .mapToLong(Mark::to)
+                .mapToLong(TimelineMark::to)
                 .max()
                 .orElse(0);
         return new View(caption, "time is not to scale", from, to, lanes(false, from, to));
@@ -123,18 +125,18 @@ public final class LaneBuilder {
     }
 
     private Lanes lanes(boolean toScale, long from, long to) {
-        List<Scene.Fault> faults =
+        List<ViolationContext.Fault> faults =
                 scene.faultsDuring(from, to).stream().limit(PERIODS_MAX).toList();
         Set<String> used = new LinkedHashSet<>();
         steps.forEach(step -> used.add(step.mark().row()));
         marks.forEach(mark -> used.add(mark.row()));
         used.remove("");
-        List<Scene.Node> rows = new ArrayList<>();
-        for (Scene.Node node : scene.nodes()) {
+        List<ViolationContext.Node> rows = new ArrayList<>();
+        for (ViolationContext.Node node : scene.nodes()) {
             if (used.remove(node.name())
                     || scene.nodes().size() <= IDLE_ROWS_MAX
                     || faults.stream().anyMatch(fault -> fault.targets().contains(node.name()))) {
-                rows.add(new Scene.Node(
+                rows.add(new ViolationContext.Node(
                         node.name(),
                         node.roles().stream()
                                 .filter(role -> role.earliest() <= to && role.to() >= from)
@@ -142,7 +144,7 @@ public final class LaneBuilder {
                                 .toList()));
             }
         }
-        used.forEach(name -> rows.add(new Scene.Node(name, List.of())));
+        used.forEach(name -> rows.add(new ViolationContext.Node(name, List.of())));
         return new Lanes(toScale, scene.timed(), rows, faults, List.copyOf(marks), new LinkedHashMap<>(legend));
     }
 }

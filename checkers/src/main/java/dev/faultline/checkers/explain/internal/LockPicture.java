@@ -1,6 +1,6 @@
 package dev.faultline.checkers.explain.internal;
 
-import dev.faultline.checkers.explain.internal.Mark.Look;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
 import dev.faultline.checkers.internal.Evidence;
 import java.util.List;
 
@@ -8,14 +8,14 @@ import java.util.List;
 final class LockPicture {
     private LockPicture() {}
 
-    static Picture of(Scene scene, Evidence.Overlap overlap) {
+    static Picture of(ViolationContext scene, Evidence.Overlap overlap) {
         PictureOperation first = scene.get(overlap.older().acquired());
         PictureOperation late = scene.get(overlap.older().used());
         PictureOperation second = scene.get(overlap.newer().acquired());
         PictureOperation used = scene.get(overlap.newer().used());
         String oldToken = "token " + overlap.older().token();
         String newToken = "token " + overlap.newer().token();
-        LaneBuilder lanes = new LaneBuilder(new Scene(List.of(), List.of(), scene.faults(), scene.timed()));
+        LaneBuilder lanes = new LaneBuilder(new ViolationContext(List.of(), List.of(), scene.faults(), scene.timed()));
 
         lanes.step(
                 "Process " + first.process() + " got the lock",
@@ -23,7 +23,7 @@ final class LockPicture {
                 bar(Look.BAR, first));
         long silence = overlap.silentTo() - overlap.silentFrom();
         if (scene.timed() && silence > overlap.leaseNanos()) {
-            Mark pause = new Mark(
+            TimelineMark pause = new TimelineMark(
                     Look.OPEN,
                     row(first),
                     overlap.silentFrom(),
@@ -46,9 +46,9 @@ final class LockPicture {
                 scene.origin(late),
                 bar(Look.WRONG, late));
         lanes.faultSteps(scene.faultsDuring(first.to(), late.to()));
-        lanes.add(new Mark(Look.HELD, row(first), first.to(), late.to(), "acts as the holder, " + oldToken));
-        lanes.add(new Mark(Look.HELD, row(second), second.to(), Math.max(second.to(), used.to()), newToken));
-        lanes.add(new Mark(Look.FORBIDDEN, "", second.to(), late.to(), oldToken + " is out of date"));
+        lanes.add(new TimelineMark(Look.HELD, row(first), first.to(), late.to(), "acts as the holder, " + oldToken));
+        lanes.add(new TimelineMark(Look.HELD, row(second), second.to(), Math.max(second.to(), used.to()), newToken));
+        lanes.add(new TimelineMark(Look.FORBIDDEN, "", second.to(), late.to(), oldToken + " is out of date"));
         String lock = "lock " + PictureText.cut(overlap.lock(), 40);
         String headline = "Two clients held " + lock + ": a " + late.function() + " by " + row(late)
                 + " succeeded after " + row(second) + " had got the lock.";
@@ -61,8 +61,8 @@ final class LockPicture {
                 List.of());
     }
 
-    private static Mark bar(Look style, PictureOperation op) {
-        return new Mark(style, row(op), op.from(), op.to(), op.function(), op.id());
+    private static TimelineMark bar(Look style, PictureOperation op) {
+        return new TimelineMark(style, row(op), op.from(), op.to(), op.function(), op.id());
     }
 
     private static String row(PictureOperation op) {

@@ -17,7 +17,7 @@ public record Picture(
     public record View(String caption, String note, long from, long to, Record drawing) {}
 
     /** A step, whose number appears on its mark. */
-    public record Step(String title, String detail, Mark mark) {}
+    public record Step(String title, String detail, TimelineMark mark) {}
 
     /** @param op the invocation that a click selects, or -1 */
     public record Line(String head, String text, boolean wrong, long op) {
@@ -48,7 +48,7 @@ public record Picture(
         return steps.stream()
                 .map(Step::mark)
                 .filter(mark -> mark.look().showsViolation())
-                .mapToLong(Mark::from)
+                .mapToLong(TimelineMark::from)
                 .findFirst()
                 .orElse(views.get(0).from());
     }

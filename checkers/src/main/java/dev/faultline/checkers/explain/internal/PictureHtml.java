@@ -23,7 +23,7 @@ public final class PictureHtml {
             """;
 
     /** What the script reads. */
-    record Data(List<Picture.View> views, List<Mark> steps) {}
+    record Data(List<Picture.View> views, List<TimelineMark> steps) {}
 
     private PictureHtml() {}
 

@@ -1,6 +1,6 @@
 package dev.faultline.checkers.explain.internal;
 
-import dev.faultline.checkers.explain.internal.Mark.Look;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
@@ -68,11 +68,11 @@ public record PictureOperation(
                 + (isOk() ? "" : outcome == Outcome.FAIL ? " (failed)" : " (outcome unknown)");
     }
 
-    public Mark mark(Look style) {
-        return new Mark(style, row(), from, to, text(), id);
+    public TimelineMark mark(Look style) {
+        return new TimelineMark(style, row(), from, to, text(), id);
     }
 
-    Mark bar(boolean wrong) {
+    TimelineMark bar(boolean wrong) {
         return mark(wrong ? Look.WRONG : isOk() ? Look.BAR : Look.OPEN);
     }
 }

@@ -18,7 +18,8 @@ public final class Pictures {
     private Pictures() {}
 
     /** At least one picture: that of the cited operations, if the evidence gives no other. */
-    public static List<Picture> of(Scene scene, List<Evidence> evidence, String summary, List<Citation> cited) {
+    public static List<Picture> of(
+            ViolationContext scene, List<Evidence> evidence, String summary, List<Citation> cited) {
         List<Picture> pictures = new ArrayList<>();
         for (Evidence one : evidence) {
             if (one instanceof Evidence.Lost lost) {
@@ -33,11 +34,11 @@ public final class Pictures {
                 pictures.add(ReplicaPicture.of(scene, diverged));
             }
         }
-        return pictures.isEmpty() ? List.of(CitedPicture.of(scene, summary, cited)) : pictures;
+        return pictures.isEmpty() ? List.of(CitedOperationsPicture.of(scene, summary, cited)) : pictures;
     }
 
     /** The invocations of all operations that went wrong, of which a verdict cites only some. */
-    public static Stream<Long> affected(Scene scene, Evidence evidence) {
+    public static Stream<Long> affected(ViolationContext scene, Evidence evidence) {
         if (evidence instanceof Evidence.Lost lost) {
             return lost.writes().stream();
         } else if (evidence instanceof Evidence.Duplicated duplicated) {
@@ -67,14 +68,14 @@ public final class Pictures {
                         .filter(op -> op.equals(byRank.get(op.invokedRank())))
                         .count()
                 == involved.size();
-        Scene scene = Scene.of(fits ? history : involved, involved, List.of());
+        ViolationContext scene = ViolationContext.of(fits ? history : involved, involved, List.of());
         List<Citation> cited = witness.cited().stream().map(Citation::of).toList();
         List<Picture> pictures = new ArrayList<>(of(scene, WitnessEvidence.of(witness), witness.summary(), cited));
         Fold words = Fold.of(
                 "In the checker’s words",
                 Stream.concat(Stream.of(witness.summary()), witness.story().stream())
                         .toList());
-        pictures.set(0, pictures.get(0).with(List.of(words, CitedPicture.list(scene, cited, Map.of()))));
+        pictures.set(0, pictures.get(0).with(List.of(words, CitedOperationsPicture.list(scene, cited, Map.of()))));
         return PictureHtml.page(name + " · " + PictureText.count(recorded, "operation"), pictures);
     }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.checkers.explain.internal;
 
-import dev.faultline.checkers.explain.internal.Mark.Look;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.Evidence.Citation;
 import java.util.ArrayList;
@@ -15,23 +15,26 @@ final class ReplicaPicture {
 
     private ReplicaPicture() {}
 
-    static Picture of(Scene scene, Evidence.Diverged diverged) {
+    static Picture of(ViolationContext scene, Evidence.Diverged diverged) {
         LaneBuilder lanes = new LaneBuilder(scene);
-        CitedPicture.steps(scene, lanes, diverged.writes());
-        Map<String, List<Mark>> byResult = new LinkedHashMap<>();
+        CitedOperationsPicture.steps(scene, lanes, diverged.writes());
+        Map<String, List<TimelineMark>> byResult = new LinkedHashMap<>();
         for (Citation read : diverged.reads().stream()
                 .sorted(Comparator.comparing(Citation::wrong))
                 .toList()) {
             Look style = read.wrong() ? Look.ODD_RESULT : Look.RESULT;
             scene.find(read.operation())
                     .ifPresent(op -> byResult.computeIfAbsent(read.role(), any -> new ArrayList<>())
-                            .add(new Mark(style, op.row(), op.from(), op.to(), read.role(), op.id())));
+                            .add(new TimelineMark(style, op.row(), op.from(), op.to(), read.role(), op.id())));
         }
         List<String> results = new ArrayList<>();
-        for (List<Mark> reads : byResult.values()) {
-            Mark first = reads.get(0);
-            results.add(PictureText.list(
-                            reads.stream().map(Mark::row).distinct().sorted().toList()) + " returned " + first.text());
+        for (List<TimelineMark> reads : byResult.values()) {
+            TimelineMark first = reads.get(0);
+            results.add(PictureText.list(reads.stream()
+                            .map(TimelineMark::row)
+                            .distinct()
+                            .sorted()
+                            .toList()) + " returned " + first.text());
             if (results.size() <= RESULTS_MAX) {
                 lanes.step(results.get(results.size() - 1), "In a final read at " + scene.at(first.to()) + ".", first);
             }

@@ -3,7 +3,7 @@ package dev.faultline.checkers.explain.internal;
 import static dev.faultline.checkers.explain.internal.PictureText.capital;
 import static dev.faultline.checkers.explain.internal.PictureText.count;
 
-import dev.faultline.checkers.explain.internal.Mark.Look;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.Evidence.Citation;
 import java.util.Comparator;
@@ -18,7 +18,7 @@ final class WritesPicture {
     /** Writes that are further apart belong to different bursts. A fault or an election within this time is near. */
     private static final long NEAR_NANOS = 2_000_000_000L;
 
-    private final Scene scene;
+    private final ViolationContext scene;
     private final LaneBuilder lanes;
 
     /** All affected writes in the order of completion, and the burst of them that is drawn. */
@@ -28,7 +28,7 @@ final class WritesPicture {
     private final long first;
     private final long last;
 
-    private WritesPicture(Scene scene, List<PictureOperation> affected) {
+    private WritesPicture(ViolationContext scene, List<PictureOperation> affected) {
         this.scene = scene;
         lanes = new LaneBuilder(scene);
         writes = affected.stream()
@@ -39,19 +39,19 @@ final class WritesPicture {
         last = burst.get(burst.size() - 1).to();
     }
 
-    static Picture of(Scene scene, Evidence.Lost lost) {
+    static Picture of(ViolationContext scene, Evidence.Lost lost) {
         return new WritesPicture(scene, lost.writes().stream().map(scene::get).toList()).lost(lost);
     }
 
     /** Empty if the scene lacks the writes. */
-    static Optional<Picture> of(Scene scene, Evidence.Duplicated duplicated) {
+    static Optional<Picture> of(ViolationContext scene, Evidence.Duplicated duplicated) {
         List<PictureOperation> writes = writesOf(scene, duplicated);
         return writes.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new WritesPicture(scene, writes).duplicated(duplicated));
     }
 
-    static List<PictureOperation> writesOf(Scene scene, Evidence.Duplicated duplicated) {
+    static List<PictureOperation> writesOf(ViolationContext scene, Evidence.Duplicated duplicated) {
         Set<String> values = Set.copyOf(duplicated.values());
         return scene.select(op -> op.function().equals(duplicated.function())
                 && values.contains(op.value().get()));
@@ -86,7 +86,9 @@ final class WritesPicture {
         Citation proof = lost.proof();
         if (proof == null) {
             lanes.step(
-                    "The final state lacks " + them, "", new Mark(Look.TALLY, "", last, last, "In the end\n" + tally));
+                    "The final state lacks " + them,
+                    "",
+                    new TimelineMark(Look.TALLY, "", last, last, "In the end\n" + tally));
         } else if (lost.finalReads() == 0) {
             PictureOperation read = scene.get(proof.operation());
             tally(
@@ -138,7 +140,7 @@ final class WritesPicture {
                 + (burst.size() == 1 ? ": " : ", starting with ")
                 + burst.get(0).text() + "." + remark
                 + (others == 0 ? "" : " The same happened to " + count(others) + " more at other times.");
-        lanes.step(title, detail, new Mark(Look.GROUP, "", first, last, subject + " " + label));
+        lanes.step(title, detail, new TimelineMark(Look.GROUP, "", first, last, subject + " " + label));
     }
 
     /** @param lines a heading, and then lines of a number, a tab and its meaning */
@@ -146,14 +148,14 @@ final class WritesPicture {
         boolean healed = !scene.faults().isEmpty()
                 && scene.faultsDuring(read.from(), Long.MAX_VALUE).isEmpty();
         String detail = remark + "At " + scene.at(read.to()) + (healed ? ", when every fault had healed." : ".");
-        lanes.step(title, detail, new Mark(Look.TALLY, "", read.from(), read.to(), lines, read.id()));
+        lanes.step(title, detail, new TimelineMark(Look.TALLY, "", read.from(), read.to(), lines, read.id()));
     }
 
     private Picture picture(String label, String headline) {
         long began = burst.get(0).from();
-        List<Scene.Fault> near = scene.faultsDuring(began, last + NEAR_NANOS);
+        List<ViolationContext.Fault> near = scene.faultsDuring(began, last + NEAR_NANOS);
         long start = near.stream()
-                .mapToLong(Scene.Fault::from)
+                .mapToLong(ViolationContext.Fault::from)
                 .filter(at -> at > began - NEAR_NANOS)
                 .reduce(began, Math::min);
         lanes.faultSteps(near);
@@ -161,7 +163,7 @@ final class WritesPicture {
         long end = lanes.steps().stream()
                 .map(Picture.Step::mark)
                 .filter(mark -> mark.look() != Look.TALLY)
-                .mapToLong(Mark::from)
+                .mapToLong(TimelineMark::from)
                 .reduce(last, Math::max);
         long margin = Math.max((end - start) / 2, scene.timed() ? Math.min(end, NEAR_NANOS / 10) : 10);
         long from = Math.max(0, start - margin);
@@ -174,7 +176,7 @@ final class WritesPicture {
         lanes.points("acknowledged", scene.select(other.and(op -> op.isOk())), op -> op.mark(Look.DOT));
         lanes.points("not acknowledged", scene.select(other.and(op -> !op.isOk())), op -> op.mark(Look.HOLLOW));
         String timing = near.stream()
-                .filter(Scene.Fault::proved)
+                .filter(ViolationContext.Fault::proved)
                 .map(this::timing)
                 .flatMap(Optional::stream)
                 .findFirst()
@@ -191,7 +193,7 @@ final class WritesPicture {
     }
 
     /** A clause on the fault, if it holds for every affected write. */
-    private Optional<String> timing(Scene.Fault fault) {
+    private Optional<String> timing(ViolationContext.Fault fault) {
         long lead = fault.from() - writes.get(0).to();
         if (lead > 2 * NEAR_NANOS || !writes.stream().allMatch(op -> op.isOk() && op.from() <= fault.to())) {
             return Optional.empty();

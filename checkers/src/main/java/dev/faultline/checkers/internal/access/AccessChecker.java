@@ -55,13 +55,14 @@ public record AccessChecker(boolean perNode) implements FindingChecker, TellsVac
 
     @Override
     public Finding find(History history) {
-        List<Decision> decisions;
+        List<AccessDecision> decisions;
         try {
             decisions = decisions(history);
         } catch (MalformedOperation e) {
             return new Finding(name(), Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
-        List<Decision> wrong = decisions.stream().filter(Decision::isWrong).toList();
+        List<AccessDecision> wrong =
+                decisions.stream().filter(AccessDecision::isWrong).toList();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("requests checked after a grant", after(true, decisions).count());
         details.put(
@@ -70,25 +71,25 @@ public record AccessChecker(boolean perNode) implements FindingChecker, TellsVac
         details.put("requests wrongly denied", after(true, wrong).count());
         // Access without permission is the more serious violation, so it is the one to show.
         Verdict verdict = wrong.stream()
-                .min(Comparator.comparing(Decision::granted)
+                .min(Comparator.comparing(AccessDecision::granted)
                         .thenComparingInt(decision -> decision.request().invokedRank()))
                 .<Verdict>map(first -> Verdict.invalid(first.witness(extent(wrong))))
                 .orElseGet(Verdict::valid);
         return new Finding(name(), verdict, details);
     }
 
-    private static Stream<Decision> after(boolean grant, List<Decision> decisions) {
+    private static Stream<AccessDecision> after(boolean grant, List<AccessDecision> decisions) {
         return decisions.stream().filter(decision -> decision.granted() == grant);
     }
 
     /** One sentence for each kind of wrong decision that occurred. */
-    private static List<String> extent(List<Decision> wrong) {
+    private static List<String> extent(List<AccessDecision> wrong) {
         List<String> sentences = new ArrayList<>();
         for (boolean grant : List.of(false, true)) {
             long count = after(grant, wrong).count();
             if (count > 0) {
                 String nodes = after(grant, wrong)
-                        .map(decision -> Decision.nodeOf(decision.request()))
+                        .map(decision -> AccessDecision.nodeOf(decision.request()))
                         .distinct()
                         .sorted()
                         .collect(joining(", "));
@@ -105,14 +106,15 @@ public record AccessChecker(boolean perNode) implements FindingChecker, TellsVac
         Set<String> withoutGrant = new TreeSet<>();
         history.operations().stream()
                 .filter(operation -> REQUESTS.contains(operation.function()))
-                .forEach(request -> withoutGrant.add(Decision.nodeOf(request)));
+                .forEach(request -> withoutGrant.add(AccessDecision.nodeOf(request)));
         if (withoutGrant.isEmpty()) {
             return Optional.of("the user sent no read or write, so no permission was tested");
         }
         Set<String> withoutRevocation = new TreeSet<>(withoutGrant);
-        for (Decision decision : decisions(history)) {
+        for (AccessDecision decision : decisions(history)) {
             if (decision.granted() || decision.reversal()) {
-                (decision.granted() ? withoutGrant : withoutRevocation).remove(Decision.nodeOf(decision.request()));
+                (decision.granted() ? withoutGrant : withoutRevocation)
+                        .remove(AccessDecision.nodeOf(decision.request()));
             }
         }
         return untested(withoutGrant, "grant")
@@ -128,8 +130,8 @@ public record AccessChecker(boolean perNode) implements FindingChecker, TellsVac
     }
 
     /** The answered requests for which only one answer was correct. */
-    private List<Decision> decisions(History history) {
-        List<Decision> decisions = new ArrayList<>();
+    private List<AccessDecision> decisions(History history) {
+        List<AccessDecision> decisions = new ArrayList<>();
         history.operations().stream()
                 .filter(operation -> isChange(operation) || isAnsweredRequest(operation))
                 .collect(groupingBy(this::permission, LinkedHashMap::new, toList()))
@@ -138,9 +140,9 @@ public record AccessChecker(boolean perNode) implements FindingChecker, TellsVac
         return decisions;
     }
 
-    private static void decide(List<Operation> ofPermission, List<Decision> decisions) {
-        Changes grants = changes("grant", ofPermission);
-        Changes revocations = changes("revoke", ofPermission);
+    private static void decide(List<Operation> ofPermission, List<AccessDecision> decisions) {
+        PermissionChanges grants = changes("grant", ofPermission);
+        PermissionChanges revocations = changes("revoke", ofPermission);
         for (Operation request : ofPermission) {
             if (!isAnsweredRequest(request)) {
                 continue;
@@ -148,15 +150,16 @@ public record AccessChecker(boolean perNode) implements FindingChecker, TellsVac
             Operation grant = grants.acknowledgedBefore(request);
             Operation revocation = revocations.acknowledgedBefore(request);
             if (grant != null && !revocations.mayComeBetween(grant, request)) {
-                decisions.add(new Decision(request, grant, true, revocations.acknowledgedBefore(grant) != null));
+                decisions.add(new AccessDecision(request, grant, true, revocations.acknowledgedBefore(grant) != null));
             } else if (revocation != null && !grants.mayComeBetween(revocation, request)) {
-                decisions.add(new Decision(request, revocation, false, grants.acknowledgedBefore(revocation) != null));
+                decisions.add(
+                        new AccessDecision(request, revocation, false, grants.acknowledgedBefore(revocation) != null));
             }
         }
     }
 
-    private static Changes changes(String function, List<Operation> operations) {
-        return new Changes(operations.stream()
+    private static PermissionChanges changes(String function, List<Operation> operations) {
+        return new PermissionChanges(operations.stream()
                 .filter(operation -> operation.function().equals(function))
                 .toList());
     }
@@ -178,6 +181,6 @@ public record AccessChecker(boolean perNode) implements FindingChecker, TellsVac
         if (perNode && operation.node() == null) {
             throw new MalformedOperation(operation + ": has no node, which scope=node needs");
         }
-        return List.of(Edn.print(operation.argument()), perNode ? Decision.nodeOf(operation) : "");
+        return List.of(Edn.print(operation.argument()), perNode ? AccessDecision.nodeOf(operation) : "");
     }
 }

@@ -3,7 +3,7 @@ package dev.faultline.checkers.internal.atomic;
 import dev.faultline.checkers.history.Moment;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
-import dev.faultline.checkers.internal.Parts;
+import dev.faultline.checkers.internal.OperationValueParser;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * repaired. The operations are {@code commit} with {@code {:id 7 :keys [1 4]}}, and {@code read}, which returns
  * {@code {:in-doubt [] :committed {1 [7], 4 [7]}}}.
  */
-public final class AtomicCommitChecker extends AllOrNothing {
+public final class AtomicCommitChecker extends AtomicityCheck {
     /** The default of the time that participants get to decide. */
     public static final long SETTLE_SECONDS = 30;
 
@@ -42,9 +42,9 @@ public final class AtomicCommitChecker extends AllOrNothing {
     }
 
     @Override
-    Effects effects(Operation read) {
-        Parts parts = new Parts(read);
-        Effects effects = new Effects(read);
+    ObservedEffects effects(Operation read) {
+        OperationValueParser parts = new OperationValueParser(read);
+        ObservedEffects effects = new ObservedEffects(read);
         parts.map(parts.field(read.result(), "committed")).forEach((name, ids) -> {
             long key = parts.number(name);
             parts.collection(ids).forEach(id -> effects.add(key, parts.number(id), 1));
@@ -53,7 +53,7 @@ public final class AtomicCommitChecker extends AllOrNothing {
     }
 
     @Override
-    Optional<Violation> evaluate(Change change, Effects effects, boolean seen) {
+    Optional<Violation> evaluate(MultiKeyChange change, ObservedEffects effects, boolean seen) {
         if (effects.isEverywhere(change, 1)) {
             return change.outcome() == Outcome.FAIL
                     ? violation("committed after an abort", "committed, although its client was told that it aborted")
@@ -89,14 +89,14 @@ public final class AtomicCommitChecker extends AllOrNothing {
         return Verdict.invalid(Witness.of(
                 what,
                 List.of(
-                        new Parts(read).who() + " found " + Parts.shown(names)
+                        new OperationValueParser(read).who() + " found " + OperationValueParser.shown(names)
                                 + " prepared, but neither committed nor aborted",
                         "participants must decide within " + settleSeconds + " s of the recovery (option settle)"),
                 Cited.culprit(read, "shows transactions in doubt")));
     }
 
     @Override
-    Optional<String> vacuity(Collection<Change> changes) {
+    Optional<String> vacuity(Collection<MultiKeyChange> changes) {
         return changes.stream()
                         .anyMatch(change ->
                                 change.outcome() == Outcome.OK && change.keys().size() > 1)

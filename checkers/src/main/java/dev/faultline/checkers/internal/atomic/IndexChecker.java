@@ -6,7 +6,7 @@ import dev.faultline.checkers.history.Moment;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.internal.FindingChecker;
-import dev.faultline.checkers.internal.Parts;
+import dev.faultline.checkers.internal.OperationValueParser;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -92,7 +92,7 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
 
     private static Verdict unlessEmpty(List<Operation> checked) {
         return checked.stream()
-                        .anyMatch(read -> !new Parts(read)
+                        .anyMatch(read -> !new OperationValueParser(read)
                                 .collection(read.result(), "table")
                                 .isEmpty())
                 ? Verdict.valid()
@@ -102,7 +102,7 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
 
     /** For each row on which the two differ, how many more times the index has it than the table. */
     private static Map<Row, Integer> surplus(Operation comparison) {
-        Parts parts = new Parts(comparison);
+        OperationValueParser parts = new OperationValueParser(comparison);
         Object result = comparison.result();
         Map<Row, Integer> surplus = new LinkedHashMap<>();
         parts.collection(result, "index").forEach(entry -> surplus.merge(row(parts, entry), 1, Integer::sum));
@@ -111,7 +111,7 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
         return surplus;
     }
 
-    private static Row row(Parts parts, @Nullable Object entry) {
+    private static Row row(OperationValueParser parts, @Nullable Object entry) {
         List<?> pair = parts.tuple(entry, 2);
         return new Row(parts.number(pair.get(0)), parts.number(pair.get(1)));
     }
@@ -127,7 +127,8 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
                                 : " is in the table, but not in the index"))
                 .toList();
         List<String> lines = new ArrayList<>();
-        lines.add(new Parts(comparison).who() + " read the values " + Parts.shown(comparison.argument())
+        lines.add(new OperationValueParser(comparison).who() + " read the values "
+                + OperationValueParser.shown(comparison.argument())
                 + " from the index and from the table in one transaction");
         lines.addAll(differences.subList(1, differences.size()));
         List<Cited> cited = new ArrayList<>();
@@ -137,8 +138,8 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
                 .filter(change -> change.outcome() != Outcome.FAIL)
                 .reduce((earlier, later) -> later)
                 .ifPresent(last -> {
-                    lines.add("the last change of row " + key + " was " + last.call() + " by " + new Parts(last).who()
-                            + (last.isOk() ? "" : ", whose outcome is unknown"));
+                    lines.add("the last change of row " + key + " was " + last.call() + " by "
+                            + new OperationValueParser(last).who() + (last.isOk() ? "" : ", whose outcome is unknown"));
                     cited.add(Cited.context(last, "the last change of row " + key));
                 });
         lines.add(extent);
@@ -148,7 +149,7 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
     }
 
     private static long key(Operation change) {
-        Parts parts = new Parts(change);
+        OperationValueParser parts = new OperationValueParser(change);
         return change.function().equals("write")
                 ? row(parts, change.argument()).key()
                 : parts.number(change.argument());

@@ -2,7 +2,7 @@ package dev.faultline.checkers.internal.atomic;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
-import dev.faultline.checkers.internal.Parts;
+import dev.faultline.checkers.internal.OperationValueParser;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * {@code {:id 7 :keys [1 4] :refuse false}}, and {@code read}, which returns {@code {:running [] :effects {1 {7 1}, 4 {7
  * 1}}}}: for each key and saga, the number of steps minus the number of compensations.
  */
-public final class SagaChecker extends AllOrNothing {
+public final class SagaChecker extends AtomicityCheck {
     /** The error of a saga that the system decided to undo. */
     public static final String UNDONE = "undone";
 
@@ -33,9 +33,9 @@ public final class SagaChecker extends AllOrNothing {
     }
 
     @Override
-    Effects effects(Operation read) {
-        Parts parts = new Parts(read);
-        Effects effects = new Effects(read);
+    ObservedEffects effects(Operation read) {
+        OperationValueParser parts = new OperationValueParser(read);
+        ObservedEffects effects = new ObservedEffects(read);
         parts.map(parts.field(read.result(), "effects")).forEach((name, counters) -> {
             long key = parts.number(name);
             parts.map(counters).forEach((id, count) -> effects.add(key, parts.number(id), parts.number(count)));
@@ -44,7 +44,7 @@ public final class SagaChecker extends AllOrNothing {
     }
 
     @Override
-    Optional<Violation> evaluate(Change saga, Effects effects, boolean seen) {
+    Optional<Violation> evaluate(MultiKeyChange saga, ObservedEffects effects, boolean seen) {
         if (effects.isEverywhere(saga, 0)) {
             return saga.outcome() == Outcome.OK
                     ? violation("lost", "has no effect, although its client was told that it was done")
@@ -87,11 +87,11 @@ public final class SagaChecker extends AllOrNothing {
     /** Why sagas that run at the end leave the verdict open. */
     public static String stillRunning(Collection<?> names) {
         return names.size() + (names.size() == 1 ? " saga was" : " sagas were") + " still running at the end: "
-                + Parts.shown(names) + " (the option settle sets how long a run waits)";
+                + OperationValueParser.shown(names) + " (the option settle sets how long a run waits)";
     }
 
     @Override
-    Optional<String> vacuity(Collection<Change> sagas) {
+    Optional<String> vacuity(Collection<MultiKeyChange> sagas) {
         if (sagas.stream()
                 .noneMatch(saga -> saga.outcome() == Outcome.OK && saga.keys().size() > 1)) {
             return Optional.of("no saga with several steps succeeded, so sagas were not tested");
@@ -101,7 +101,7 @@ public final class SagaChecker extends AllOrNothing {
                 : Optional.of("no saga failed with the error \"" + UNDONE + "\", so compensations were not tested");
     }
 
-    private static boolean wasUndone(Change saga) {
+    private static boolean wasUndone(MultiKeyChange saga) {
         return saga.outcome() == Outcome.FAIL
                 && String.valueOf(saga.operation().error()).matches(":?" + UNDONE);
     }

@@ -41,30 +41,31 @@ public abstract sealed class RestoreChecker permits RestoredSet, RestoredBank {
     /** Whether this result of a read shows no trace of any write. */
     public abstract boolean isBlank(@Nullable Object state);
 
-    public final Restored check(History history, BackupWindow backup, @Nullable Object state) {
-        Writes writes = new Writes(history, write, backup);
+    public final RestoreResult check(History history, BackupWindow backup, @Nullable Object state) {
+        RestorableWrites writes = new RestorableWrites(history, write, backup);
         if (writes.beforeBackup() == 0) {
-            return Restored.unknown("no write was acknowledged before the backup began");
+            return RestoreResult.unknown("no write was acknowledged before the backup began");
         }
         try {
-            Restored restored = check(writes, state);
+            RestoreResult restored = check(writes, state);
             return restored.verdict() instanceof Valid && mayHaveBeenIdle(writes, restored)
-                    ? Restored.unknown("the backup may not have been taken under load, because the writes ended before"
-                            + " it did; use an earlier --backup-at or a longer --time-limit")
+                    ? RestoreResult.unknown(
+                            "the backup may not have been taken under load, because the writes ended before"
+                                    + " it did; use an earlier --backup-at or a longer --time-limit")
                     : restored;
         } catch (MalformedOperation | ArithmeticException e) {
-            return Restored.unknown("the restored state cannot be checked: " + e.getMessage());
+            return RestoreResult.unknown("the restored state cannot be checked: " + e.getMessage());
         }
     }
 
     /** A backup that starts slowly may read the data only after the last write, when any procedure is consistent. */
-    private static boolean mayHaveBeenIdle(Writes writes, Restored restored) {
+    private static boolean mayHaveBeenIdle(RestorableWrites writes, RestoreResult restored) {
         int count = writes.acknowledged().size();
-        Restored.Shortfall shortfall = restored.shortfall();
+        RestoreResult.Shortfall shortfall = restored.shortfall();
         boolean complete = shortfall != null && shortfall.kept() == count;
         return writes.beforeBackup() == count
                 || (complete && writes.deadline(count - 1) < writes.backup().ended());
     }
 
-    abstract Restored check(Writes writes, @Nullable Object state);
+    abstract RestoreResult check(RestorableWrites writes, @Nullable Object state);
 }

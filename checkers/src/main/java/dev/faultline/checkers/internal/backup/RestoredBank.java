@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Restored balances do not name their transfers, so {@link CutSearch} looks for the points in the history that have them. */
+/** Restored balances do not name their transfers, so {@link ConsistentCutSearch} looks for the points in the history that have them. */
 final class RestoredBank extends RestoreChecker {
     private static final String ADVICE = "; use more accounts, fewer faults or the workload set";
 
@@ -33,7 +33,7 @@ final class RestoredBank extends RestoreChecker {
     }
 
     @Override
-    Restored check(Writes writes, @Nullable Object state) {
+    RestoreResult check(RestorableWrites writes, @Nullable Object state) {
         Map<String, Long> shown = balances(state);
         if (shown.isEmpty()) {
             return writes.nothing("there are no accounts");
@@ -79,19 +79,22 @@ final class RestoredBank extends RestoreChecker {
         return balances;
     }
 
-    private Restored unchanged(Writes writes, List<Long> changes) {
-        CutSearch.Result found = new CutSearch(writes, changes, writes.backup().ended()).search();
+    private RestoreResult unchanged(RestorableWrites writes, List<Long> changes) {
+        ConsistentCutSearch.Result found =
+                new ConsistentCutSearch(writes, changes, writes.backup().ended()).search();
         return found.highest() < Math.max(1, writes.required())
                 ? writes.nothing("every account has its initial balance")
-                : Restored.unknown("every account has its initial balance, which the transfers before the backup may"
-                        + " have left too, so the restore may have brought back nothing" + ADVICE);
+                : RestoreResult.unknown(
+                        "every account has its initial balance, which the transfers before the backup may"
+                                + " have left too, so the restore may have brought back nothing" + ADVICE);
     }
 
     /** Transfers after the backup are considered last, as each further cut is a chance to match by coincidence. */
-    private static Restored changed(Writes writes, List<Long> changes, List<String> lines) {
-        CutSearch.Result found = new CutSearch(writes, changes, writes.backup().ended()).search();
+    private static RestoreResult changed(RestorableWrites writes, List<Long> changes, List<String> lines) {
+        ConsistentCutSearch.Result found =
+                new ConsistentCutSearch(writes, changes, writes.backup().ended()).search();
         if (found.highest() < writes.required()) {
-            found = new CutSearch(writes, changes, Long.MAX_VALUE).search();
+            found = new ConsistentCutSearch(writes, changes, Long.MAX_VALUE).search();
         }
         if (found.highest() < 0) {
             return inconsistent(
@@ -100,16 +103,17 @@ final class RestoredBank extends RestoreChecker {
                     lines);
         }
         if (!found.certain()) {
-            return Restored.unknown("too many transfers have an unknown outcome to decide whether the restored"
+            return RestoreResult.unknown("too many transfers have an unknown outcome to decide whether the restored"
                     + " balances are consistent" + ADVICE);
         }
         return found.ambiguous()
-                ? Restored.unknown("the restored balances fit points of the run that are far apart, so they do not show"
-                        + " which transfers the backup holds" + ADVICE)
+                ? RestoreResult.unknown(
+                        "the restored balances fit points of the run that are far apart, so they do not show"
+                                + " which transfers the backup holds" + ADVICE)
                 : writes.cutAt(found.highest());
     }
 
-    private static Restored inconsistent(String why, List<String> lines) {
-        return Restored.invalid("the backup is inconsistent: " + why, lines);
+    private static RestoreResult inconsistent(String why, List<String> lines) {
+        return RestoreResult.invalid("the backup is inconsistent: " + why, lines);
     }
 }

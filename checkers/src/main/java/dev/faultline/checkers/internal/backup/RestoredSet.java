@@ -31,7 +31,7 @@ final class RestoredSet extends RestoreChecker {
     }
 
     @Override
-    Restored check(Writes writes, @Nullable Object state) {
+    RestoreResult check(RestorableWrites writes, @Nullable Object state) {
         if (isBlank(state)) {
             return writes.nothing("the set is empty");
         }
@@ -44,17 +44,17 @@ final class RestoredSet extends RestoreChecker {
         for (Object element : elements) {
             Operation add = adds.get(element);
             if (add == null) {
-                return Restored.invalid(
+                return RestoreResult.invalid(
                         "the restored set holds " + Edn.print(element) + ", which no client added", List.of());
             }
             if (add.outcome() == Outcome.FAIL) {
-                return Restored.invalid(
+                return RestoreResult.invalid(
                         "the restored set holds " + Edn.print(element) + ", although its add failed",
                         List.of(),
                         Cited.culprit(add, "failed, but is in the backup"));
             }
             if (!present.add(element) && !duplicatesAllowed) {
-                return Restored.invalid(
+                return RestoreResult.invalid(
                         "the restored set holds " + Edn.print(element) + " more than once",
                         List.of(),
                         Cited.culprit(add, "was restored more than once"));
@@ -79,7 +79,7 @@ final class RestoredSet extends RestoreChecker {
         return gap(missing, latest);
     }
 
-    private static Map<@Nullable Object, Operation> byElement(Writes writes) {
+    private static Map<@Nullable Object, Operation> byElement(RestorableWrites writes) {
         Map<@Nullable Object, Operation> adds = new HashMap<>();
         for (Operation add : writes.all()) {
             if (adds.put(add.argument(), add) != null) {
@@ -89,12 +89,13 @@ final class RestoredSet extends RestoreChecker {
         return adds;
     }
 
-    private static Restored gap(List<Operation> missing, Operation latest) {
+    private static RestoreResult gap(List<Operation> missing, Operation latest) {
         Operation first = missing.get(0);
-        return Restored.invalid(
+        return RestoreResult.invalid(
                 "the backup is inconsistent: the restored set holds " + Edn.print(latest.argument()) + " but not "
                         + Edn.print(first.argument()) + ", which was acknowledged "
-                        + Writes.seconds(latest.invokedAt() - first.completedAt()) + " before that add was invoked",
+                        + RestorableWrites.seconds(latest.invokedAt() - first.completedAt())
+                        + " before that add was invoked",
                 List.of(String.format(
                         Locale.ROOT,
                         "it lacks %,d of the elements that were acknowledged before %s was invoked",

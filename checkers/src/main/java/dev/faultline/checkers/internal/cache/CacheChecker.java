@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that no read returns a value that an acknowledged write had {@linkplain Lifetimes replaced} before the read
+ * Checks that no read returns a value that an acknowledged write had {@linkplain ValueLifetimes replaced} before the read
  * began. Such a read is <em>stale</em>, and its <em>age</em> is the time since that acknowledgement.
  *
  * <p>This is weaker than linearizability, which a look-aside cache does not provide: between a commit and its
@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 public record CacheChecker(long staleMillis) implements FindingChecker, TellsVacuity {
     /** A stale read, with the value lifetimes of its key and the write that had replaced its value. */
-    private record Stale(Access read, Lifetimes lifetimes, Operation replacement) {
+    private record Stale(CacheAccess read, ValueLifetimes lifetimes, Operation replacement) {
         long ageNanos() {
             return nanosBetween(replacement, read);
         }
@@ -40,7 +40,7 @@ public record CacheChecker(long staleMillis) implements FindingChecker, TellsVac
         }
     }
 
-    private static long nanosBetween(Operation write, Access read) {
+    private static long nanosBetween(Operation write, CacheAccess read) {
         return Math.max(0, read.operation().invokedAt() - write.completedAt());
     }
 
@@ -56,17 +56,17 @@ public record CacheChecker(long staleMillis) implements FindingChecker, TellsVac
 
     @Override
     public Finding find(History history) {
-        return FindingChecker.unlessMalformed(name(), () -> decide(history, Access.byKey(history)));
+        return FindingChecker.unlessMalformed(name(), () -> decide(history, CacheAccess.byKey(history)));
     }
 
-    private Finding decide(History history, Collection<List<Access>> keys) {
-        List<Access> unwritten = new ArrayList<>();
+    private Finding decide(History history, Collection<List<CacheAccess>> keys) {
+        List<CacheAccess> unwritten = new ArrayList<>();
         List<Stale> stale = new ArrayList<>();
-        Hits hits = new Hits(history);
-        for (List<Access> accesses : keys) {
+        CacheHitCounts hits = new CacheHitCounts(history);
+        for (List<CacheAccess> accesses : keys) {
             hits.count(accesses);
-            Lifetimes lifetimes = new Lifetimes(accesses);
-            accesses.stream().filter(Access::isAnsweredRead).forEach(read -> {
+            ValueLifetimes lifetimes = new ValueLifetimes(accesses);
+            accesses.stream().filter(CacheAccess::isAnsweredRead).forEach(read -> {
                 Optional<Operation> origin = lifetimes.origin(read);
                 if (origin.isEmpty() && read.value() != null) {
                     unwritten.add(read);
@@ -86,10 +86,10 @@ public record CacheChecker(long staleMillis) implements FindingChecker, TellsVac
         return new Finding(name(), unwritten.isEmpty() ? verdict(stale) : unwritten(unwritten.get(0)), details);
     }
 
-    private static Verdict unwritten(Access read) {
+    private static Verdict unwritten(CacheAccess read) {
         return Verdict.invalid(Witness.of(
                 read.answer() + ", which no client had written by then",
-                List.of(CacheStory.read(read)
+                List.of(StaleReadExplainer.read(read)
                         + ", but no write of that value that may have succeeded had begun by then"),
                 Cited.culprit(read.operation(), "returned a value that no client had written")));
     }
@@ -104,22 +104,22 @@ public record CacheChecker(long staleMillis) implements FindingChecker, TellsVac
         String summary = oldest.read.answer() + ", stale by " + new Moment(oldest.ageNanos()) + " since the write of "
                 + Edn.print(oldest.replacement.pair().second()) + " was acknowledged"
                 + (tooOld == 1 ? "" : " (the oldest of " + tooOld + " such reads)");
-        return Verdict.invalid(CacheStory.ofStale(summary, oldest.read, oldest.replacement, oldest.lifetimes));
+        return Verdict.invalid(StaleReadExplainer.ofStale(summary, oldest.read, oldest.replacement, oldest.lifetimes));
     }
 
     /** A history is vacuous unless some cache hit began at least {@code staleMillis} after a write of its key. */
     @Override
     public Optional<String> vacuity(History history) {
-        return Access.byKey(history).stream().anyMatch(this::couldBeStale)
+        return CacheAccess.byKey(history).stream().anyMatch(this::couldBeStale)
                 ? Optional.empty()
                 : Optional.of("no cache answered a read " + (staleMillis == 0 ? "" : staleMillis + " ms or more ")
                         + "after a write of its key, so nothing was tested");
     }
 
-    private boolean couldBeStale(List<Access> accesses) {
+    private boolean couldBeStale(List<CacheAccess> accesses) {
         return accesses.stream()
-                .filter(Access::writes)
-                .map(Access::operation)
+                .filter(CacheAccess::writes)
+                .map(CacheAccess::operation)
                 .min(Comparator.comparingInt(Operation::completedRank))
                 .filter(first -> accesses.stream()
                         .filter(read -> read.isHit() && read.operation().invokedRank() > first.completedRank())

@@ -30,7 +30,7 @@ public final class OneTimeWatchChecker implements Checker {
     private static final String COUNTS_WRITES = "the version counts the writes";
 
     private record State(Object key, long version) {
-        static State of(Fields fields) {
+        static State of(WatchValueParser fields) {
             return new State(fields.key(fields.get("key")), fields.revision(fields.get("version")));
         }
 
@@ -68,14 +68,14 @@ public final class OneTimeWatchChecker implements Checker {
         try {
             for (List<Operation> operations : List.of(history.ok("write"), observations)) {
                 for (Operation operation : operations) {
-                    Fields fields = new Fields(operation);
+                    WatchValueParser fields = new WatchValueParser(operation);
                     revisions.putIfAbsent(State.of(fields), fields.revision(fields.get("revision")));
                 }
             }
             checkVersions(history, violations);
             for (Operation observation : observations) {
                 sessions.computeIfAbsent(observation.process(), none -> new Session(revisions, violations))
-                        .observe(new Fields(observation));
+                        .observe(new WatchValueParser(observation));
             }
         } catch (MalformedOperation e) {
             return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
@@ -96,7 +96,7 @@ public final class OneTimeWatchChecker implements Checker {
             if (!write.function().equals("write")) {
                 continue;
             }
-            Fields fields = new Fields(write);
+            WatchValueParser fields = new WatchValueParser(write);
             sent.merge(write.isOk() ? State.of(fields).key : fields.key(write.argument()), 1L, Long::sum);
             if (write.isOk()) {
                 State state = State.of(fields);
@@ -140,7 +140,7 @@ public final class OneTimeWatchChecker implements Checker {
             this.violations = violations;
         }
 
-        void observe(Fields fields) {
+        void observe(WatchValueParser fields) {
             Operation operation = fields.operation();
             if (fields.get("reconnected") instanceof Boolean reconnected && reconnected) {
                 reads.replaceAll((key, read) -> new Read(read.operation, read.state, read.triggered, true));

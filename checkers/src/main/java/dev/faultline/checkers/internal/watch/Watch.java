@@ -39,7 +39,7 @@ final class Watch {
     /** Whether the client stopped listening, because it opened other watches or crashed. */
     boolean abandoned;
 
-    private Watch(Fields fields, List<?> request, @Nullable Object createdAt) {
+    private Watch(WatchValueParser fields, List<?> request, @Nullable Object createdAt) {
         opened = fields.operation();
         key = fields.keyOrPrefix(request.get(0));
         fromRevision = request.get(1) != null;
@@ -55,18 +55,18 @@ final class Watch {
                 current.forEach(watch -> watch.abandoned = true);
             } else if (operation.isOk() && operation.function().equals("watch")) {
                 current.forEach(watch -> watch.abandoned = true);
-                List<Watch> created = createdBy(new Fields(operation));
+                List<Watch> created = createdBy(new WatchValueParser(operation));
                 open.put(operation.process(), created);
                 all.addAll(created);
             } else if (operation.isOk() && operation.function().equals("poll")) {
-                Fields fields = new Fields(operation);
+                WatchValueParser fields = new WatchValueParser(operation);
                 fields.list(fields.get("responses")).forEach(response -> deliver(fields, response, current));
             }
         }
         return all;
     }
 
-    private static List<Watch> createdBy(Fields fields) {
+    private static List<Watch> createdBy(WatchValueParser fields) {
         List<?> requests = fields.list(fields.get("watches"));
         List<?> revisions = fields.tuple(fields.get("revisions"), requests.size());
         List<Watch> watches = new ArrayList<>();
@@ -76,7 +76,7 @@ final class Watch {
         return watches;
     }
 
-    private static void deliver(Fields fields, @Nullable Object response, List<Watch> open) {
+    private static void deliver(WatchValueParser fields, @Nullable Object response, List<Watch> open) {
         List<?> parts = fields.tuple(response, 3);
         if (!(parts.get(0) instanceof Long index) || index < 0 || index >= open.size()) {
             throw fields.expected("the index of one of the " + open.size() + " watches of this process", parts.get(0));
@@ -95,7 +95,7 @@ final class Watch {
                         });
     }
 
-    private static List<Change> events(Fields fields, @Nullable Object list) {
+    private static List<Change> events(WatchValueParser fields, @Nullable Object list) {
         return fields.list(list).stream().map(fields::change).toList();
     }
 

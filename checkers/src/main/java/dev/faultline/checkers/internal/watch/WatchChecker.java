@@ -63,7 +63,8 @@ public final class WatchChecker implements FindingChecker {
         List<Operation> reads = new ArrayList<>();
         for (Operation operation : operations) {
             if (!FUNCTIONS.contains(operation.function())) {
-                throw new Fields(operation).expected("write, read, watch, poll or compact", operation.function());
+                throw new WatchValueParser(operation)
+                        .expected("write, read, watch, poll or compact", operation.function());
             } else if (operation.function().equals("write")) {
                 writes.add(Write.of(operation));
             } else if (operation.function().equals("read") && operation.isOk()) {
@@ -73,8 +74,8 @@ public final class WatchChecker implements FindingChecker {
         List<Watch> watches = Watch.allOf(operations);
         List<Change> events = watches.stream().flatMap(Watch::events).toList();
 
-        Attribution attribution = new Attribution(writes, observed(reads, watches), violations);
-        Revisions revisions = new Revisions(attribution, violations);
+        ChangeAttribution attribution = new ChangeAttribution(writes, observed(reads, watches), violations);
+        RevisionCheck revisions = new RevisionCheck(attribution, violations);
         writes.forEach(revisions::checkWrite);
         reads.forEach(revisions::checkRead);
         revisions.checkRealTime(events);
@@ -94,20 +95,20 @@ public final class WatchChecker implements FindingChecker {
     static List<Change> observed(List<Operation> operations, List<Watch> watches) {
         Stream<Change> read = operations.stream()
                 .filter(operation -> operation.isOk() && operation.function().equals("read"))
-                .flatMap(operation -> Revisions.keysOf(operation).stream());
+                .flatMap(operation -> RevisionCheck.keysOf(operation).stream());
         return Stream.concat(watches.stream().flatMap(Watch::events), read).toList();
     }
 
     /** Adds the violations of the watches, and returns a sentence for each watch that lacks its last events. */
     private static List<String> checkDeliveries(
-            List<Watch> watches, Attribution attribution, List<Violation> violations) {
+            List<Watch> watches, ChangeAttribution attribution, List<Violation> violations) {
         Set<Long> compactions = new HashSet<>();
         watches.forEach(watch -> watch.responses.stream()
                 .filter(response -> response.kind() == Watch.Kind.COMPACTED)
                 .forEach(response -> compactions.add(response.revision())));
         List<String> behind = new ArrayList<>();
         for (Watch watch : watches) {
-            Delivery delivery = new Delivery(watch, attribution.log(), compactions);
+            DeliveryCheck delivery = new DeliveryCheck(watch, attribution.log(), compactions);
             delivery.check().ifPresent(violations::add);
             // A write with an unknown outcome may take effect after the clients have stopped polling.
             delivery.undelivered()

@@ -35,7 +35,7 @@ public final class WatchHints {
                 .toList();
         long firstWritten = writes.stream()
                 .filter(write -> write.operation().isOk())
-                .map(write -> new Fields(write.operation()))
+                .map(write -> new WatchValueParser(write.operation()))
                 .filter(fields -> !fields.list(fields.get("changes")).isEmpty())
                 .mapToLong(fields -> fields.revision(fields.get("revision")))
                 .min()

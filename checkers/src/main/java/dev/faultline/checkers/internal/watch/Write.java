@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 record Write(Operation operation, Map<Object, @Nullable Object> requested) {
 
     static Write of(Operation operation) {
-        return new Write(operation, pairs(new Fields(operation), operation.argument()));
+        return new Write(operation, pairs(new WatchValueParser(operation), operation.argument()));
     }
 
     /** Reads {@code [[key value] ...]}. */
-    static Map<Object, @Nullable Object> pairs(Fields fields, @Nullable Object list) {
+    static Map<Object, @Nullable Object> pairs(WatchValueParser fields, @Nullable Object list) {
         Map<Object, @Nullable Object> pairs = new LinkedHashMap<>();
         for (Object each : fields.list(list)) {
             List<?> pair = fields.tuple(each, 2);

@@ -34,8 +34,8 @@ class PicturesTest {
     private static final long MS = 1_000_000;
 
     private final List<Event> events = new ArrayList<>();
-    private final List<Scene.Node> nodes = new ArrayList<>();
-    private final List<Scene.Fault> faults = new ArrayList<>();
+    private final List<ViolationContext.Node> nodes = new ArrayList<>();
+    private final List<ViolationContext.Fault> faults = new ArrayList<>();
 
     private void call(int node, long millis, String function, @Nullable Object argument, Object result) {
         events.add(Event.invoke(node, function, argument).at(millis * MS).with("node", "n" + node));
@@ -43,14 +43,14 @@ class PicturesTest {
     }
 
     private void partition(long from, long to, boolean proved) {
-        faults.add(new Scene.Fault(
+        faults.add(new ViolationContext.Fault(
                 "F1", "F1 cut n1 off", proved, from * MS, to * MS, from * MS, to * MS, List.of(), "", List.of("n1")));
     }
 
-    private Scene scene() {
+    private ViolationContext scene() {
         List<Operation> all = History.of(events).operations();
-        Scene alone = Scene.of(all, all, faults);
-        return new Scene(alone.operations(), nodes, faults, alone.timed());
+        ViolationContext alone = ViolationContext.of(all, all, faults);
+        return new ViolationContext(alone.operations(), nodes, faults, alone.timed());
     }
 
     private Picture picture(Checker checker) {
@@ -79,8 +79,8 @@ class PicturesTest {
     void lost_writes_are_counted_in_full_and_a_polled_election_has_a_range() {
         loseWrites(1500);
         partition(900, 5000, true);
-        nodes.add(new Scene.Node(
-                "n2", List.of(new Scene.Role("leader", "leader", 1500 * MS, 2000 * MS, 9000 * MS, true))));
+        nodes.add(new ViolationContext.Node(
+                "n2", List.of(new ViolationContext.Role("leader", "leader", 1500 * MS, 2000 * MS, 9000 * MS, true))));
 
         Picture picture = picture(new SetChecker());
 
@@ -101,8 +101,8 @@ class PicturesTest {
     void an_unproved_fault_and_a_leader_whose_election_was_not_seen_get_no_step() {
         loseWrites(2);
         partition(900, 5000, false);
-        nodes.add(new Scene.Node(
-                "n2", List.of(new Scene.Role("leader", "leader", 1500 * MS, 1500 * MS, 9000 * MS, false))));
+        nodes.add(new ViolationContext.Node(
+                "n2", List.of(new ViolationContext.Role("leader", "leader", 1500 * MS, 1500 * MS, 9000 * MS, false))));
 
         assertThat(titles(picture(new SetChecker())))
                 .containsExactly("n1 acknowledged 2 writes", "The final read lacks those 2");
@@ -160,9 +160,9 @@ class PicturesTest {
         call(1, 0, "write", 1, 1);
         call(2, 10, "write", 2, 2);
         call(3, 46, "read", null, 1);
-        Picture stale = new OrderPicture(scene(), "k", 4).of(List.of(), "", List.of());
+        Picture stale = new LinearizabilityPicture(scene(), "k", 4).of(List.of(), "", List.of());
         events.add(4, Event.invoke(4, "write", 1).at(20 * MS));
-        Picture other = new OrderPicture(scene(), "k", 5).of(List.of(0L, 2L, 5L), "", List.of());
+        Picture other = new LinearizabilityPicture(scene(), "k", 5).of(List.of(0L, 2L, 5L), "", List.of());
 
         assertThat(stale.headline())
                 .isEqualTo("A read was stale: n3 returned 1 for key k, 35\u00a0ms after a write of 2 had replaced it.");
@@ -218,7 +218,7 @@ class PicturesTest {
         call(2, 20, "write", 3, 3);
         call(3, 30, "read", null, 1);
 
-        assertThat(titles(new OrderPicture(scene(), null, 6).of(List.of(0L, 4L, 6L), "", List.of())))
+        assertThat(titles(new LinearizabilityPicture(scene(), null, 6).of(List.of(0L, 4L, 6L), "", List.of())))
                 .contains("A write of 2 replaced 1");
     }
 

@@ -45,7 +45,7 @@ class RestoreCheckerTest {
         return Map.of(Keyword.of("from"), from, Keyword.of("to"), to, Keyword.of("amount"), amount);
     }
 
-    private static String sentence(Restored restored) {
+    private static String sentence(RestoreResult restored) {
         return restored.verdict() instanceof Invalid invalid
                 ? "invalid: " + invalid.witness().summary()
                 : restored.verdict() instanceof Unknown unknown ? "unknown: " + unknown.cause() : "valid";
@@ -55,11 +55,11 @@ class RestoreCheckerTest {
     void lag_and_rpo_are_measured_from_the_first_missing_write_and_only_a_current_source_must_have_it() {
         History history = inTurn("add", List.of(0L, 1L, 2L, 3L, 4L));
 
-        Restored lagging = SET.check(history, new BackupWindow(6 * SECOND, 7 * SECOND, false), List.of(0L));
-        Restored current = SET.check(history, new BackupWindow(6 * SECOND, 7 * SECOND, true), List.of(0L));
+        RestoreResult lagging = SET.check(history, new BackupWindow(6 * SECOND, 7 * SECOND, false), List.of(0L));
+        RestoreResult current = SET.check(history, new BackupWindow(6 * SECOND, 7 * SECOND, true), List.of(0L));
 
         assertThat(sentence(lagging)).isEqualTo("valid");
-        assertThat(lagging.shortfall()).isEqualTo(new Restored.Shortfall(1, 5, 3 * SECOND, 6 * SECOND));
+        assertThat(lagging.shortfall()).isEqualTo(new RestoreResult.Shortfall(1, 5, 3 * SECOND, 6 * SECOND));
         assertThat(sentence(current)).startsWith("invalid: the backup lacks").contains("3.000 s before the backup");
     }
 
@@ -94,12 +94,13 @@ class RestoreCheckerTest {
 
     @Test
     void balances_that_recur_far_apart_do_not_show_what_the_backup_holds() {
-        List<Object> backAndForth = IntStream.range(0, 2 * CutSearch.SPREAD_MAX)
+        List<Object> backAndForth = IntStream.range(0, 2 * ConsistentCutSearch.SPREAD_MAX)
                 .mapToObj(i -> transfer(i % 2, 1 - i % 2, 1))
                 .toList();
         BackupWindow backup = new BackupWindow(90 * SECOND, 91 * SECOND, true);
 
-        Restored restored = BANK.check(inTurn("transfer", backAndForth), backup, Edn.parse("{0 99, 1 101, 2 100}"));
+        RestoreResult restored =
+                BANK.check(inTurn("transfer", backAndForth), backup, Edn.parse("{0 99, 1 101, 2 100}"));
 
         assertThat(sentence(restored)).startsWith("unknown: the restored balances fit points of the run that are far");
     }
@@ -161,7 +162,7 @@ class RestoreCheckerTest {
                 allowed.merge(stateOf.apply(held), isAllowed(held, acknowledged, backup), Boolean::logicalOr);
             }
             for (Map.Entry<Object, Boolean> state : allowed.entrySet()) {
-                Restored restored = checker.check(history, backup, state.getKey());
+                RestoreResult restored = checker.check(history, backup, state.getKey());
                 String description = "seed " + seed + ", " + state.getKey() + ": " + sentence(restored);
                 if (checker.isBlank(state.getKey())) { // it cannot be told from a restore of nothing
                     assertThat(restored.verdict()).as(description).isNotInstanceOf(Valid.class);

@@ -1,6 +1,6 @@
 package dev.faultline.harness.client.internal;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ public final class OverdueRequests implements AutoCloseable {
             return;
         }
         open.put(hangUp, server);
-        Daemons.start("overdue request", () -> await(awaitReply, hangUp));
+        DaemonThreads.start("overdue request", () -> await(awaitReply, hangUp));
     }
 
     private void await(Callable<?> awaitReply, Runnable hangUp) {

@@ -15,18 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A cluster's network, on a subnet that hides no other network and no route of this machine. */
-record BridgeNetwork(String id, Addresses addresses) {
+record BridgeNetwork(String id, AddressAllocator addresses) {
     private static final Logger LOG = LoggerFactory.getLogger(BridgeNetwork.class);
     private static final int SUBNETS_TRIED_MAX = 16;
 
     /** Another run may take the same subnet at the same moment; the engine refuses the later one, which takes the next. */
     static BridgeNetwork create(DockerClient client, String name, Map<String, String> labels, Addressing wanted) {
         Map<Subnet, String> used = used(client);
-        Stream<Addresses> free = Subnet.free(used.keySet())
+        Stream<AddressAllocator> free = Subnet.free(used.keySet())
                 .limit(SUBNETS_TRIED_MAX)
-                .map(subnet -> new Addresses(subnet, Addressing.ANY));
+                .map(subnet -> new AddressAllocator(subnet, Addressing.ANY));
         @Nullable DockerException refusal = null;
-        for (Addresses candidate : candidates(wanted, used, free).toList()) {
+        for (AddressAllocator candidate : candidates(wanted, used, free).toList()) {
             try {
                 Network.Ipam.Config config = new Network.Ipam.Config()
                         .withSubnet(candidate.subnet().toString())
@@ -43,7 +43,7 @@ record BridgeNetwork(String id, Addresses addresses) {
             } catch (DockerException e) {
                 if (!isTaken(e)) {
                     throw new ProviderException(
-                            "the container engine cannot create a network: " + EngineWords.of(e), e);
+                            "the container engine cannot create a network: " + DockerErrorText.of(e), e);
                 }
                 refusal = e;
             }
@@ -59,7 +59,8 @@ record BridgeNetwork(String id, Addresses addresses) {
      * @param used what each subnet of this machine belongs to
      * @throws ProviderException if the system has fixed addresses in a subnet that is in use
      */
-    static Stream<Addresses> candidates(Addressing wanted, Map<Subnet, String> used, Stream<Addresses> free) {
+    static Stream<AddressAllocator> candidates(
+            Addressing wanted, Map<Subnet, String> used, Stream<AddressAllocator> free) {
         if (wanted.subnet().isEmpty()) {
             return free;
         }
@@ -70,7 +71,8 @@ record BridgeNetwork(String id, Addresses addresses) {
                 .findFirst();
         if (other.isEmpty()) {
             return Stream.concat(
-                    Stream.of(new Addresses(subnet, wanted)), wanted.fixed().isEmpty() ? free : Stream.of());
+                    Stream.of(new AddressAllocator(subnet, wanted)),
+                    wanted.fixed().isEmpty() ? free : Stream.of());
         }
         if (!wanted.fixed().isEmpty()) {
             throw clash(wanted, other.get());

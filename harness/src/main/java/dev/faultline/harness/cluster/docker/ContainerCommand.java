@@ -9,7 +9,7 @@ import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -68,7 +68,7 @@ final class ContainerCommand {
                 LOG.warn("after a restart, {}", e.getMessage());
             }
         };
-        Daemons.start("post_start of " + service, all);
+        DaemonThreads.start("post_start of " + service, all);
     }
 
     private static Shell.Result run(DockerClient client, ExecCreateCmd command, Duration timeout, String name) {
@@ -84,7 +84,7 @@ final class ContainerCommand {
             Thread.currentThread().interrupt();
             throw new ProviderException("interrupted while " + name + " ran", e);
         } catch (DockerException | IOException e) {
-            String why = e instanceof DockerException refusal ? EngineWords.of(refusal) : String.valueOf(e);
+            String why = e instanceof DockerException refusal ? DockerErrorText.of(refusal) : String.valueOf(e);
             throw new ProviderException(name + " does not run: " + why, e);
         }
     }

@@ -119,7 +119,7 @@ final class ContainerResources implements Resources {
                 allowed.remove(node.name());
             }
             throw new ProviderException(
-                    "the container engine cannot set limits on a running container: " + EngineWords.of(e), e);
+                    "the container engine cannot set limits on a running container: " + DockerErrorText.of(e), e);
         }
     }
 

@@ -9,10 +9,10 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Resources;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.cluster.internal.ContainerData;
-import dev.faultline.harness.cluster.internal.NumberedSpares;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
-import dev.faultline.harness.cluster.internal.RestartPolicies;
+import dev.faultline.harness.cluster.internal.AddsNumberedSpares;
+import dev.faultline.harness.cluster.internal.HasContainerData;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
+import dev.faultline.harness.cluster.internal.HasRestartPolicies;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
@@ -39,12 +39,12 @@ import java.util.stream.IntStream;
 
 /** A cluster of containers. Node containers are never stopped or restarted, as they would lose their firewall rules. */
 final class DockerCluster
-        implements Cluster, Guests, NumberedSpares, RestartPolicies, ContainerData, ProcessNamespaces {
+        implements Cluster, Guests, AddsNumberedSpares, HasRestartPolicies, HasContainerData, HasPidNamespaces {
     private static final int SSH_PORT = 22;
     /** A node is up in a fraction of a second; on a machine under load it may take longer. */
     private static final Duration BOOT_TIMEOUT = Timeouts.seconds(30);
 
-    private final Containers containers;
+    private final ClusterContainers containers;
     private final Ports ports;
     private final Function<String, Optional<Topology.Member>> members;
     private final Clock clock;
@@ -57,11 +57,11 @@ final class DockerCluster
     private final ProxiedNetwork network;
     private final GuestContainers guests;
     private final Resources resources;
-    private final NeighbourContainers neighbours;
+    private final AuxiliaryContainers neighbours;
     private int numbersGiven;
 
     private DockerCluster(
-            Containers containers,
+            ClusterContainers containers,
             int count,
             Ports ports,
             Function<String, Optional<Topology.Member>> members,
@@ -86,13 +86,13 @@ final class DockerCluster
 
     /** Connections that are routed to a remote engine keep their own address, instead of coming from the gateway. */
     private String clientAddress(Node node) {
-        return containers.access() == Access.PORTS || Access.isHere(containers.gateway())
+        return containers.access() == NodeAccessMode.PORTS || NodeAccessMode.isHere(containers.gateway())
                 ? containers.gateway()
                 : node.shell().exec("printenv", "SSH_CONNECTION").orThrow().split(" ", 2)[0];
     }
 
     static DockerCluster of(
-            Containers containers,
+            ClusterContainers containers,
             int count,
             Ports ports,
             Function<String, Optional<Topology.Member>> members,
@@ -246,7 +246,7 @@ final class DockerCluster
 
     @Override
     public InetSocketAddress start(Neighbour neighbour, int port) {
-        boolean published = containers.access() == Access.PORTS;
+        boolean published = containers.access() == NodeAccessMode.PORTS;
         PublishedPorts ports = new PublishedPorts(new TreeMap<>(published ? Map.of(port, port) : Map.of()));
         neighbours.start(neighbour, this, ports);
         return address(neighbour.name())
@@ -365,7 +365,7 @@ final class DockerCluster
     @Override
     public String standing() {
         return "up behind Toxiproxy"
-                + (containers.access() == Access.PORTS
+                + (containers.access() == NodeAccessMode.PORTS
                         ? ", reached through published ports on " + PublishedPorts.LOOPBACK
                         : "");
     }

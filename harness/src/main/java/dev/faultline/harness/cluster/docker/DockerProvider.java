@@ -83,22 +83,22 @@ public final class DockerProvider implements Provider {
      * @throws IllegalArgumentException if {@code FAULTLINE_REACH} has an unknown value
      */
     public static Optional<String> refusal() {
-        Optional<Access> forced = forced();
-        return ClientEndpoint.of("docker").flatMap(endpoint -> Engine.refusal(endpoint, forced));
+        Optional<NodeAccessMode> forced = forced();
+        return DockerCliEndpoint.of("docker").flatMap(endpoint -> Engine.refusal(endpoint, forced));
     }
 
     public Images images() {
         return images;
     }
 
-    private static Optional<Access> forced() {
-        return Access.forced(System.getProperties(), System.getenv());
+    private static Optional<NodeAccessMode> forced() {
+        return NodeAccessMode.forced(System.getProperties(), System.getenv());
     }
 
     @Override
     public void requireAddresses(String system) {
         requireImages(Engine.client());
-        if (access() == Access.PORTS) {
+        if (access() == NodeAccessMode.PORTS) {
             throw new ProviderException(
                     "--system: " + system
                             + " connects to the nodes' own addresses, which only containers can reach on this engine: use an engine that runs natively on this machine",
@@ -107,8 +107,8 @@ public final class DockerProvider implements Provider {
     }
 
     /** Detects the access mode as a cluster would, on a temporary network. */
-    private Access access() {
-        Containers probe = containers(Owner.current(), "trial");
+    private NodeAccessMode access() {
+        ClusterContainers probe = containers(OwnerLabel.current(), "trial");
         probe.close();
         return probe.access();
     }
@@ -155,10 +155,10 @@ public final class DockerProvider implements Provider {
 
     @Override
     public Cluster provide(String run, int nodes, Ports ports) {
-        return provideFor(Owner.current(), run, nodes, ports);
+        return provideFor(OwnerLabel.current(), run, nodes, ports);
     }
 
-    Cluster provideFor(Owner owner, String run, int nodes, Ports ports) {
+    Cluster provideFor(OwnerLabel owner, String run, int nodes, Ports ports) {
         if (nodes < 1) {
             throw new IllegalArgumentException("nodes must be at least 1, not " + nodes);
         }
@@ -166,8 +166,8 @@ public final class DockerProvider implements Provider {
         return ClusterRetries.of(System.getenv()).make(() -> make(owner, run, nodes, ports), System.err::println);
     }
 
-    private Cluster make(Owner owner, String run, int nodes, Ports ports) {
-        Containers containers = containers(owner, run);
+    private Cluster make(OwnerLabel owner, String run, int nodes, Ports ports) {
+        ClusterContainers containers = containers(owner, run);
         try {
             return DockerCluster.of(containers, nodes, ports, members, clock);
         } catch (RuntimeException e) {
@@ -175,8 +175,8 @@ public final class DockerProvider implements Provider {
         }
     }
 
-    private Containers containers(Owner owner, String run) {
-        return new Containers(Engine.client(), images, owner, run, disks, hosts, forced());
+    private ClusterContainers containers(OwnerLabel owner, String run) {
+        return new ClusterContainers(Engine.client(), images, owner, run, disks, hosts, forced());
     }
 
     private void requireImages(DockerClient client) {
@@ -192,7 +192,7 @@ public final class DockerProvider implements Provider {
         }
     }
 
-    private static ProviderException cleanedUp(Containers containers, RuntimeException cause) {
+    private static ProviderException cleanedUp(ClusterContainers containers, RuntimeException cause) {
         ProviderException failure = new ProviderException("cannot create the cluster: " + firstLine(cause), cause);
         try {
             containers.close();
@@ -203,6 +203,6 @@ public final class DockerProvider implements Provider {
     }
 
     private static String firstLine(RuntimeException e) {
-        return EngineWords.of(e).lines().findFirst().orElse("");
+        return DockerErrorText.of(e).lines().findFirst().orElse("");
     }
 }

@@ -46,7 +46,7 @@ final class Engine {
     }
 
     static List<EngineAddress> candidates() {
-        return ClientEndpoint.of("docker")
+        return DockerCliEndpoint.of("docker")
                 .map(endpoint -> List.of(endpoint.address()))
                 .orElseGet(() -> EngineAddress.candidates(
                         TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty("docker.host", ""),
@@ -58,17 +58,17 @@ final class Engine {
      *
      * @param forced the access mode that the user has configured, if any
      */
-    static Optional<String> refusal(ClientEndpoint endpoint, Optional<Access> forced) {
+    static Optional<String> refusal(DockerCliEndpoint endpoint, Optional<NodeAccessMode> forced) {
         EngineAddress address = endpoint.address();
         String where = "the docker command connects to " + endpoint;
         if (!address.isSocket()) {
             return Optional.of(where + ", and Faultline can only use an engine at unix:// or tcp://: choose another"
                     + " context, or set DOCKER_HOST");
         }
-        if (!address.isOnThisMachine() && !forced.equals(Optional.of(Access.ADDRESSES))) {
-            return Optional.of(
-                    where + ", which is another machine, where nodes cannot be reached from here: run Faultline"
-                            + " there, or set " + Access.VARIABLE + "=addresses if there is a route to its containers");
+        if (!address.isOnThisMachine() && !forced.equals(Optional.of(NodeAccessMode.ADDRESSES))) {
+            return Optional.of(where
+                    + ", which is another machine, where nodes cannot be reached from here: run Faultline"
+                    + " there, or set " + NodeAccessMode.VARIABLE + "=addresses if there is a route to its containers");
         }
         return Optional.empty();
     }

@@ -1,7 +1,7 @@
 package dev.faultline.harness.cluster.docker;
 
 import dev.faultline.checkers.internal.BadInputException;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -66,7 +66,8 @@ record EngineAddress(URI uri, Optional<Path> keys) {
     static List<EngineAddress> candidates(String configured, Map<String, String> environment) {
         if (!configured.isBlank()) {
             boolean secure = !environment.getOrDefault("DOCKER_TLS_VERIFY", "").isEmpty();
-            return List.of(of(configured, secure ? Optional.of(ClientEndpoint.keysOf(environment)) : Optional.empty()));
+            return List.of(
+                    of(configured, secure ? Optional.of(DockerCliEndpoint.keysOf(environment)) : Optional.empty()));
         }
         String home = environment.getOrDefault("HOME", "/root");
         return Stream.of(
@@ -109,7 +110,7 @@ record EngineAddress(URI uri, Optional<Path> keys) {
     private Optional<String> version(String path, Pattern pattern) {
         // Use a thread, because a channel has no timeout and the listener may never respond.
         FutureTask<String> answer = new FutureTask<>(() -> get(path));
-        Daemons.start("faultline-engine-ping", answer);
+        DaemonThreads.start("faultline-engine-ping", answer);
         try {
             Matcher version = pattern.matcher(answer.get(SECONDS_MAX, TimeUnit.SECONDS));
             return version.find() ? Optional.of(version.group(1) + "." + version.group(2)) : Optional.empty();

@@ -52,13 +52,13 @@ final class GuestContainers {
     /** Creates a named container that is removed with the cluster, and returns its ID. */
     private final BiFunction<String, CreateContainerCmd, String> factory;
 
-    private final Map<String, Made> created = new ConcurrentHashMap<>();
+    private final Map<String, CreatedContainer> created = new ConcurrentHashMap<>();
     private final Map<String, FollowedLog> followed = new ConcurrentHashMap<>();
 
     /**
      * An application container.
      *
-     * @param helper the container of its {@link ProcessHelper}
+     * @param helper the container of its {@link ProcessAccessSidecar}
      * @param data its data directory, if one is declared
      * @param disk its fault-injecting disk, if it has one
      * @param filled whether the image's initial data has been copied to that disk
@@ -68,7 +68,7 @@ final class GuestContainers {
      * @param checkedAt the time of that start or check
      * @param policy the declared restart policy, which is withheld from Docker
      */
-    private record Made(
+    private record CreatedContainer(
             String id,
             String helper,
             Optional<String> data,
@@ -97,12 +97,13 @@ final class GuestContainers {
 
     /** The container of the guest on a node; empty when there is none. */
     Optional<String> on(String node) {
-        return Optional.ofNullable(created.get(node)).map(Made::id);
+        return Optional.ofNullable(created.get(node)).map(CreatedContainer::id);
     }
 
     void start(Node node, Guest guest, Guests.Terms terms, Cluster cluster) {
         try {
-            Made container = created.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
+            CreatedContainer container =
+                    created.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
             // Docker notices an exit slightly later than the node, and does not start the container until then.
             Await.until(clock, EXIT_TIMEOUT, POLL, () -> !isRunning(container.id()) && !isRunning(container.helper()));
             synchronized (container) {
@@ -119,26 +120,27 @@ final class GuestContainers {
                 ContainerCommand.postRestart(client, container.id(), node.toString(), guest.postStart());
             }
         } catch (DockerException e) {
-            throw new ProviderException(guest.image() + " does not start on " + node + ": " + EngineWords.of(e), e);
+            throw new ProviderException(guest.image() + " does not start on " + node + ": " + DockerErrorText.of(e), e);
         }
     }
 
     /** The application may exit at any moment. That is no failure of the helper, and callers report it with its log. */
-    private void startHelper(Node node, Made container) {
+    private void startHelper(Node node, CreatedContainer container) {
         String failure = "it does not answer";
         try {
             client.startContainerCmd(container.helper()).exec();
         } catch (DockerException e) {
-            failure = EngineWords.of(e);
+            failure = DockerErrorText.of(e);
         }
-        if (!Await.until(clock, EXIT_TIMEOUT, POLL, () -> ProcessHelper.attach(node) || !isRunning(container.id()))) {
+        if (!Await.until(
+                clock, EXIT_TIMEOUT, POLL, () -> ProcessAccessSidecar.attach(node) || !isRunning(container.id()))) {
             throw new ProviderException(
                     "the helper for the processes on " + node + " does not start: " + failure, null);
         }
     }
 
     void awaitStart(Node node) {
-        Made container = created.get(node.name());
+        CreatedContainer container = created.get(node.name());
         if (container != null) {
             synchronized (container) {
                 // A start holds this lock.
@@ -149,12 +151,13 @@ final class GuestContainers {
     Shell.Result runBeforeStart(
             Node node, Guest guest, Guests.Terms terms, Cluster cluster, Duration timeout, List<String> command) {
         try {
-            Made container = created.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
+            CreatedContainer container =
+                    created.computeIfAbsent(node.name(), name -> make(node, guest, terms, cluster));
             String name = containerOf.apply(node.name()) + "-one-off";
             return new OneOffContainer(client, clock, create -> factory.apply(name, create))
                     .run(container.id(), terms.data(), timeout, command);
         } catch (DockerException e) {
-            throw new ProviderException(command.get(0) + " does not run on " + node + ": " + EngineWords.of(e), e);
+            throw new ProviderException(command.get(0) + " does not run on " + node + ": " + DockerErrorText.of(e), e);
         }
     }
 
@@ -178,7 +181,7 @@ final class GuestContainers {
     }
 
     Optional<RestartPolicy> restartPolicy(Node node) {
-        return Optional.ofNullable(created.get(node.name())).flatMap(Made::policy);
+        return Optional.ofNullable(created.get(node.name())).flatMap(CreatedContainer::policy);
     }
 
     boolean allowsRestart(Node node, int restarts) {
@@ -199,7 +202,7 @@ final class GuestContainers {
     }
 
     Optional<GuestCheck> check(Node node) {
-        return Optional.ofNullable(created.get(node.name())).flatMap(Made::check);
+        return Optional.ofNullable(created.get(node.name())).flatMap(CreatedContainer::check);
     }
 
     /**
@@ -207,7 +210,7 @@ final class GuestContainers {
      * healthy a moment later. It has sent its signal already, so repeating it does no further harm.
      */
     Optional<String> checkIfDue(Node node, Supplier<Optional<String>> check) {
-        Made container = created.get(node.name());
+        CreatedContainer container = created.get(node.name());
         if (container == null || container.checksApart().isZero()) {
             return check.get();
         }
@@ -261,7 +264,7 @@ final class GuestContainers {
     }
 
     String startScript(Node node, List<Integer> ports) {
-        Made container = Objects.requireNonNull(created.get(node.name()));
+        CreatedContainer container = Objects.requireNonNull(created.get(node.name()));
         return container
                 .disk()
                 .orElseThrow()
@@ -281,7 +284,7 @@ final class GuestContainers {
         };
     }
 
-    private void put(GuestDisk disk, Node node, Made container) {
+    private void put(GuestDisk disk, Node node, CreatedContainer container) {
         Await.until(clock, EXIT_TIMEOUT, POLL, () -> GuestDisk.gate(node).isPresent() || !isRunning(container.id()));
         String gate = GuestDisk.gate(node)
                 .orElseThrow(() -> new ProviderException(
@@ -298,13 +301,13 @@ final class GuestContainers {
                 client.inspectContainerCmd(id).exec().getState().getRunning());
     }
 
-    private Made make(Node node, Guest guest, Guests.Terms terms, Cluster cluster) {
+    private CreatedContainer make(Node node, Guest guest, Guests.Terms terms, Cluster cluster) {
         InspectImageResponse image = images.of(guest.image());
         ContainerConfig shipped = Optional.ofNullable(image.getConfig()).orElseGet(ContainerConfig::new);
         // Use the ID, because the name may move to another image and all nodes must run the same one.
         CreateContainerCmd command = client.createContainerCmd(Objects.requireNonNull(image.getId()));
         guest.configure(command, node, cluster);
-        Clashes.refuse(guest.image(), shipped, command);
+        ImageConflicts.refuse(guest.image(), shipped, command);
         Optional<GuestDisk> disk = GuestDisk.under(terms.data(), node);
         disk.ifPresent(any -> any.putBefore(command, shipped));
         Duration checkInterval = GuestCheck.minInterval(command, shipped);
@@ -333,8 +336,8 @@ final class GuestContainers {
         guest.fill(client, id);
         String helper = factory.apply(
                 containerOf.apply(node.name()) + "-helper",
-                ProcessHelper.configure(client.createContainerCmd(ofNode.getImageId()), id, config));
-        ProcessHelper.installClient(node);
+                ProcessAccessSidecar.configure(client.createContainerCmd(ofNode.getImageId()), id, config));
+        ProcessAccessSidecar.installClient(node);
         node.shell()
                 .exec(
                         "sh",
@@ -344,7 +347,7 @@ final class GuestContainers {
                         id,
                         terms.data().orElse(""))
                 .orThrow();
-        return new Made(
+        return new CreatedContainer(
                 id,
                 helper,
                 terms.data(),

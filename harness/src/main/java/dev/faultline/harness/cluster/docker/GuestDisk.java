@@ -6,7 +6,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.internal.ShellQuoting;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -112,7 +112,7 @@ record GuestDisk(String folder) {
 
     /** The directory of the process that waits at the gate, relative to {@code /proc}; empty if there is none yet. */
     static Optional<String> gate(Node node) {
-        String script = "grep -lsx faultline-gate " + ProcessNamespaces.PROC + "[0-9]*/comm || true";
+        String script = "grep -lsx faultline-gate " + HasPidNamespaces.PROC + "[0-9]*/comm || true";
         return node.shell()
                 .script("looking for the application container", script)
                 .orThrow()

@@ -51,7 +51,7 @@ public final class ImageBuild {
             throw new BadInputException("dockerfile: no Dockerfile in " + folder);
         }
         Map<String, String> proxies = proxies(System.getenv());
-        return ClientEndpoint.of("docker").isPresent() ? byCommand(folder, proxies) : byEngine(folder, proxies);
+        return DockerCliEndpoint.of("docker").isPresent() ? byCommand(folder, proxies) : byEngine(folder, proxies);
     }
 
     /** The command uses BuildKit where it can, which {@code COPY --chmod} and the like need. The engine's API has the classic builder only. */
@@ -103,11 +103,11 @@ public final class ImageBuild {
         if (needsHostNetwork(proxies)) {
             build.withNetworkMode("host");
         }
-        Said output = new Said();
+        ErrorRecorder output = new ErrorRecorder();
         try {
             return build.exec(output).awaitImageId();
         } catch (DockerClientException | DockerException e) {
-            throw failed(folder, output.error.isEmpty() ? EngineWords.of(e) : output.error, e);
+            throw failed(folder, output.error.isEmpty() ? DockerErrorText.of(e) : output.error, e);
         }
     }
 
@@ -137,7 +137,7 @@ public final class ImageBuild {
     }
 
     /** Records an error, which Docker reports in the stream of build output. */
-    private static final class Said extends BuildImageResultCallback {
+    private static final class ErrorRecorder extends BuildImageResultCallback {
         private volatile String error = "";
 
         @Override

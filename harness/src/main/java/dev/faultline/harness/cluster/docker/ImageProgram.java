@@ -56,7 +56,7 @@ public final class ImageProgram {
                 return program;
             }
         } catch (DockerException e) {
-            throw new ProviderException("image " + image + " cannot be read: " + EngineWords.of(e), e);
+            throw new ProviderException("image " + image + " cannot be read: " + DockerErrorText.of(e), e);
         }
     }
 
@@ -64,7 +64,7 @@ public final class ImageProgram {
     private static Optional<byte[]> read(DockerClient client, InspectImageResponse image, String name) {
         String container = client.createContainerCmd(Objects.requireNonNull(image.getId()))
                 .withEntrypoint("none")
-                .withLabels(Owner.current().labels("program"))
+                .withLabels(OwnerLabel.current().labels("program"))
                 .exec()
                 .getId();
         try {

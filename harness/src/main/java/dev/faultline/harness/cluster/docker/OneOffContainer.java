@@ -36,14 +36,14 @@ record OneOffContainer(DockerClient client, Clock clock, Function<CreateContaine
             String image, List<String> command, BiConsumer<DockerClient, String> fill, Duration timeout) {
         DockerClient client = Engine.client();
         Function<CreateContainerCmd, String> factory = create ->
-                create.withLabels(Owner.current().labels("check")).exec().getId();
+                create.withLabels(OwnerLabel.current().labels("check")).exec().getId();
         CreateContainerCmd create = client.createContainerCmd(image)
                 .withEntrypoint(command)
                 .withHostConfig(HostConfig.newHostConfig().withNetworkMode("none"));
         try {
             return new OneOffContainer(client, Clock.system(), factory).execute(create, fill, timeout, LINES_ALONE);
         } catch (DockerException e) {
-            throw new ProviderException("cannot run " + command.get(0) + ": " + EngineWords.of(e), e);
+            throw new ProviderException("cannot run " + command.get(0) + ": " + DockerErrorText.of(e), e);
         }
     }
 

@@ -5,7 +5,7 @@ import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.cluster.docker.Removal.Resource;
+import dev.faultline.harness.cluster.docker.ResourceRemover.Resource;
 import dev.faultline.harness.store.TemporaryFolder;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,22 +34,22 @@ public final class Sweep {
      */
     public static List<String> run() {
         TemporaryFolder.sweep();
-        return run(Engine.client(), Owner.current());
+        return run(Engine.client(), OwnerLabel.current());
     }
 
-    static List<String> run(DockerClient client, Owner observer) {
+    static List<String> run(DockerClient client, OwnerLabel observer) {
         // In this order: a run makes its network before its tags and its containers.
         Map<String, String> tags = GuestImages.tagsOfAllClusters(client);
         List<Network> networks = client.listNetworksCmd()
-                .withFilter("label", List.of(Owner.LABEL))
+                .withFilter("label", List.of(OwnerLabel.LABEL))
                 .exec();
         List<Container> containers = client.listContainersCmd()
                 .withShowAll(true)
-                .withLabelFilter(List.of(Owner.LABEL))
+                .withLabelFilter(List.of(OwnerLabel.LABEL))
                 .exec();
         Set<String> running = containers.stream()
                 .filter(container -> "running".equals(container.getState()))
-                .map(container -> container.getLabels().get(Owner.LABEL))
+                .map(container -> container.getLabels().get(OwnerLabel.LABEL))
                 .collect(Collectors.toSet());
 
         List<Resource> deadContainers = containers.stream()
@@ -72,8 +72,9 @@ public final class Sweep {
                 .forEach(living -> tags.values().removeIf(living.getName()::equals));
         List<String> deadTags = List.copyOf(tags.keySet());
 
-        List<String> failures = new ArrayList<>(Removal.remove(client, deadContainers, deadNetworks, deadVolumes));
-        failures.addAll(Removal.untag(client, deadTags));
+        List<String> failures =
+                new ArrayList<>(ResourceRemover.remove(client, deadContainers, deadNetworks, deadVolumes));
+        failures.addAll(ResourceRemover.untag(client, deadTags));
         if (!failures.isEmpty()) {
             throw new ProviderException("left behind by an aborted run: " + String.join("; ", failures), null);
         }
@@ -85,16 +86,16 @@ public final class Sweep {
     /** Docker may return null instead of an empty list. */
     private static List<InspectVolumeResponse> volumes(DockerClient client) {
         List<InspectVolumeResponse> found = client.listVolumesCmd()
-                .withFilter("label", List.of(Owner.LABEL))
+                .withFilter("label", List.of(OwnerLabel.LABEL))
                 .exec()
                 .getVolumes();
         return found == null ? List.of() : found;
     }
 
     /** Whether a resource with these labels may be removed. One without a valid owner label is not Faultline's. */
-    static boolean isDead(Map<String, String> labels, Set<String> running, Owner observer) {
-        String label = labels.getOrDefault(Owner.LABEL, "");
-        return Owner.parse(label)
+    static boolean isDead(Map<String, String> labels, Set<String> running, OwnerLabel observer) {
+        String label = labels.getOrDefault(OwnerLabel.LABEL, "");
+        return OwnerLabel.parse(label)
                 .map(owner -> switch (owner.stateSeenBy(observer)) {
                     case ALIVE -> false;
                     case DEAD -> true;

@@ -15,8 +15,8 @@ record ClientDrops(ProxiedNode node) implements ClientFirewall {
         return node.specs().stream()
                 .filter(ProxyPlan.Spec::forClients)
                 .flatMap(spec -> Stream.of(
-                        Rules.IN + " -p tcp -m tcp --dport " + spec.listen() + " -j DROP",
-                        Rules.OUT + " -p tcp -m tcp --sport " + spec.listen() + " -j DROP"))
+                        IptablesRules.IN + " -p tcp -m tcp --dport " + spec.listen() + " -j DROP",
+                        IptablesRules.OUT + " -p tcp -m tcp --sport " + spec.listen() + " -j DROP"))
                 .toList();
     }
 
@@ -28,12 +28,13 @@ record ClientDrops(ProxiedNode node) implements ClientFirewall {
 
     @Override
     public void block() {
-        node.restore(Rules.mangle(rules().stream().map(rule -> "-A " + rule).toList()));
+        node.restore(
+                IptablesRules.mangle(rules().stream().map(rule -> "-A " + rule).toList()));
     }
 
     @Override
     public void unblock() {
-        node.restore(Rules.mangle(active().map(line -> line.replaceFirst(".*] -A", "-D"))
+        node.restore(IptablesRules.mangle(active().map(line -> line.replaceFirst(".*] -A", "-D"))
                 .distinct()
                 .toList()));
     }

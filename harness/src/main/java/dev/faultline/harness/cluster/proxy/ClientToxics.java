@@ -42,7 +42,7 @@ record ClientToxics(ProxiedNode node, List<ToxicDirection> streams, Clock clock)
             socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
             socket.connect(node.node().fromHere(ProxyPlan.PROBE_PORT), socket.getSoTimeout());
             try {
-                socket.getOutputStream().write(DelayExchange.request(began));
+                socket.getOutputStream().write(ClientDelayProbe.request(began));
                 if (hangUp) {
                     socket.shutdownOutput();
                 }

@@ -8,7 +8,7 @@ import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.internal.ClientFirewall;
 import dev.faultline.harness.net.internal.ConnectionResets;
-import dev.faultline.harness.net.internal.Detours;
+import dev.faultline.harness.net.internal.IndirectRoutes;
 import dev.faultline.harness.net.internal.PortFirewall;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.time.Clock;
@@ -35,24 +35,24 @@ import java.util.stream.Stream;
  *
  * <p>Packet loss is applied only at the link's receiver.
  */
-abstract class FaultableNetwork extends ProbedNetwork implements ConnectionResets, PortFirewall, Detours.Source {
+abstract class FaultableNetwork extends ProbedNetwork implements ConnectionResets, PortFirewall, IndirectRoutes.Source {
     private static final List<String> ALL_PACKETS = List.of("");
 
     private final AppliedFaults<Link> onLinks = new AppliedFaults<>();
     private final AppliedFaults<String> onClients = new AppliedFaults<>();
-    private volatile Detours detours = Detours.NONE;
+    private volatile IndirectRoutes detours = IndirectRoutes.NONE;
 
     FaultableNetwork(Clock clock) {
         super(clock);
     }
 
     /** Makes faults and proofs take these other ways between nodes into account. */
-    public void useDetours(Detours ways) {
+    public void useDetours(IndirectRoutes ways) {
         detours = ways;
     }
 
     @Override
-    public Detours detours() {
+    public IndirectRoutes detours() {
         return detours;
     }
 
@@ -66,7 +66,7 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
     /** Whether the node has its own rule for each of these cut links that ends there. A link is also silent with one end's rule. */
     public boolean hasRules(String name, Set<Link> cut) {
         return node(name).chains().drops().keySet().stream()
-                .map(drop -> new Rules.Drop(drop.outgoing(), drop.peer()))
+                .map(drop -> new IptablesRules.Drop(drop.outgoing(), drop.peer()))
                 .collect(Collectors.toSet())
                 .containsAll(drops(cut, ALL_PACKETS).getOrDefault(name, Set.of()));
     }
@@ -86,13 +86,14 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
 
     @Override
     public void block(Set<Link> links, int port) {
-        onLinks.apply("block " + port, links, some -> atBothEnds(some, Rules.Drop.port(port), ProxiedNode::cut));
+        onLinks.apply(
+                "block " + port, links, some -> atBothEnds(some, IptablesRules.Drop.port(port), ProxiedNode::cut));
     }
 
     @Override
     public void unblock(Set<Link> links, int port) {
         onLinks.forget("block " + port, links);
-        atBothEnds(links, Rules.Drop.port(port), ProxiedNode::mend);
+        atBothEnds(links, IptablesRules.Drop.port(port), ProxiedNode::mend);
     }
 
     @Override
@@ -126,20 +127,22 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
     }
 
     private void atBothEnds(
-            Set<Link> links, List<String> matches, BiConsumer<ProxiedNode, Collection<Rules.Drop>> action) {
-        Map<String, Set<Rules.Drop>> byNode = drops(links, matches);
+            Set<Link> links, List<String> matches, BiConsumer<ProxiedNode, Collection<IptablesRules.Drop>> action) {
+        Map<String, Set<IptablesRules.Drop>> byNode = drops(links, matches);
         AllAtOnce.each(named(byNode.keySet()), node -> action.accept(node, byNode.get(node.name())));
     }
 
     /** By node, the rules at both ends of these links. */
-    private Map<String, Set<Rules.Drop>> drops(Set<Link> links, List<String> matches) {
-        Map<String, Set<Rules.Drop>> byNode = new HashMap<>();
+    private Map<String, Set<IptablesRules.Drop>> drops(Set<Link> links, List<String> matches) {
+        Map<String, Set<IptablesRules.Drop>> byNode = new HashMap<>();
         for (Link link : links) {
-            Set<Rules.Drop> atSender = byNode.computeIfAbsent(link.from(), name -> new LinkedHashSet<>());
-            Set<Rules.Drop> atReceiver = byNode.computeIfAbsent(link.to(), name -> new LinkedHashSet<>());
+            Set<IptablesRules.Drop> atSender = byNode.computeIfAbsent(link.from(), name -> new LinkedHashSet<>());
+            Set<IptablesRules.Drop> atReceiver = byNode.computeIfAbsent(link.to(), name -> new LinkedHashSet<>());
             for (String match : matches) {
-                node(link.to()).addresses().forEach(to -> atSender.add(new Rules.Drop(true, to, match)));
-                node(link.from()).addresses().forEach(from -> atReceiver.add(new Rules.Drop(false, from, match)));
+                node(link.to()).addresses().forEach(to -> atSender.add(new IptablesRules.Drop(true, to, match)));
+                node(link.from())
+                        .addresses()
+                        .forEach(from -> atReceiver.add(new IptablesRules.Drop(false, from, match)));
             }
         }
         return byNode;
@@ -154,11 +157,11 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
     @Override
     public void unslow(Set<Link> links) {
         onLinks.forget("slow", links);
-        onProxiesOfBothEnds(links, Proxies::unslow);
+        onProxiesOfBothEnds(links, NodeToxiproxy::unslow);
     }
 
     private interface ProxyChange {
-        void apply(Proxies proxies, List<ProxyPlan.Spec> specs, ToxicDirection direction);
+        void apply(NodeToxiproxy proxies, List<ProxyPlan.Spec> specs, ToxicDirection direction);
     }
 
     private void onProxiesOfBothEnds(Set<Link> links, ProxyChange change) {
@@ -184,7 +187,7 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
     @Override
     public void unslowClients(Set<String> names) {
         onClients.forget("slow", names);
-        onProxiesOfClients(names, Proxies::unslow);
+        onProxiesOfClients(names, NodeToxiproxy::unslow);
     }
 
     private void onProxiesOfClients(Set<String> names, ProxyChange change) {
@@ -206,7 +209,7 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
     @Override
     public void unimpair(Set<Link> links) {
         onLinks.forget("impair", links);
-        onProxiesOfBothEnds(links, Proxies::unimpair);
+        onProxiesOfBothEnds(links, NodeToxiproxy::unimpair);
     }
 
     @Override
@@ -223,7 +226,7 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
     @Override
     public void unimpairClients(Set<String> names) {
         onClients.forget("impair", names);
-        onProxiesOfClients(names, Proxies::unimpair);
+        onProxiesOfClients(names, NodeToxiproxy::unimpair);
     }
 
     @Override
@@ -247,13 +250,13 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
     }
 
     private List<String> inForce(ProxiedNode node) {
-        Chains chains = node.chains();
+        IptablesChains chains = node.chains();
         List<String> lines = new ArrayList<>();
-        for (Rules.Drop drop : chains.drops().keySet()) {
+        for (IptablesRules.Drop drop : chains.drops().keySet()) {
             lines.add(node.name() + " drops what it " + (drop.outgoing() ? "sends to " : "receives from ")
                     + (nameOf(drop.peer()) + " " + drop.match()).strip());
         }
-        for (Rules.Loss loss : chains.losses()) {
+        for (IptablesRules.Loss loss : chains.losses()) {
             lines.add("%s loses %s %% of what it receives from %s"
                     .formatted(
                             node.name(),
@@ -272,12 +275,12 @@ abstract class FaultableNetwork extends ProbedNetwork implements ConnectionReset
 
     @Override
     public long dropped(Set<Link> links, int port) {
-        return dropped(drops(links, Rules.Drop.port(port)));
+        return dropped(drops(links, IptablesRules.Drop.port(port)));
     }
 
-    private long dropped(Map<String, Set<Rules.Drop>> byNode) {
+    private long dropped(Map<String, Set<IptablesRules.Drop>> byNode) {
         return AllAtOnce.map(named(byNode.keySet()), node -> {
-                    Map<Rules.Drop, Long> counters = node.chains().drops();
+                    Map<IptablesRules.Drop, Long> counters = node.chains().drops();
                     return byNode.getOrDefault(node.name(), Set.of()).stream()
                             .mapToLong(drop -> counters.getOrDefault(drop, 0L))
                             .sum();

@@ -54,8 +54,8 @@ public final class KernelClock implements Clock {
      */
     public void compare(Node node) {
         try {
-            Delay seen =
-                    new DelayExchange(machine).measure(node.fromHere(ProxyPlan.PROBE_PORT), EXCHANGES, Probe.TIMEOUT);
+            Delay seen = new ClientDelayProbe(machine)
+                    .measure(node.fromHere(ProxyPlan.PROBE_PORT), EXCHANGES, NodeProbe.TIMEOUT);
             Duration ahead = seen.there().minus(seen.back()).dividedBy(2);
             aheadNanos = ahead.abs().compareTo(SAME_KERNEL) < 0 ? 0 : ahead.toNanos();
         } catch (IOException e) {

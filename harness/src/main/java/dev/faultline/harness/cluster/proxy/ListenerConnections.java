@@ -1,6 +1,6 @@
 package dev.faultline.harness.cluster.proxy;
 
-import dev.faultline.harness.cluster.proxy.Sockets.Socket;
+import dev.faultline.harness.cluster.proxy.EstablishedSockets.Socket;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,7 +41,8 @@ record ListenerConnections(Map<Socket, Long> received) {
             if (line.startsWith("ESTAB") && !Collections.disjoint(service, pids(line))) {
                 Matcher count = RECEIVED.matcher(line);
                 long bytes = count.find() ? Long.parseLong(count.group(1)) : 0;
-                Sockets.parse(line.substring("ESTAB".length())).forEach(socket -> received.put(socket, bytes));
+                EstablishedSockets.parse(line.substring("ESTAB".length()))
+                        .forEach(socket -> received.put(socket, bytes));
             }
         }
         return new ListenerConnections(received);

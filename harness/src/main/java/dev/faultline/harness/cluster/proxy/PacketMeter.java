@@ -76,7 +76,8 @@ final class PacketMeter {
         Stream<String> rules = missing.stream()
                 .map(each -> "-A " + CHAINS + each.hook + " " + each.match + " -m comment --comment " + each.id());
         if (!missing.isEmpty()) {
-            firewall.restore(family, Rules.mangle(Stream.concat(chains, rules).toList()));
+            firewall.restore(
+                    family, IptablesRules.mangle(Stream.concat(chains, rules).toList()));
         }
     }
 }

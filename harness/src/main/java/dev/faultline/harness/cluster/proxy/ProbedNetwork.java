@@ -27,14 +27,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 abstract class ProbedNetwork implements Network, ClientProxies.Source {
     final List<ProxiedNode> nodes = new CopyOnWriteArrayList<>();
     private final Clock clock;
-    private final DelayExchange clients;
+    private final ClientDelayProbe clients;
 
     /** By node whose host was replaced, the moment from which the new host's probe counts. */
     private final Map<String, Long> countsFrom = new ConcurrentHashMap<>();
 
     ProbedNetwork(Clock clock) {
         this.clock = clock;
-        this.clients = new DelayExchange(clock);
+        this.clients = new ClientDelayProbe(clock);
     }
 
     /** What the probes of these nodes had counted is gone with their old hosts, so their peers' counts must not be compared with it. */
@@ -93,12 +93,12 @@ abstract class ProbedNetwork implements Network, ClientProxies.Source {
 
     @Override
     public Delay clientDelay(String name) {
-        return clientDelay(name, Probe.EXCHANGES);
+        return clientDelay(name, NodeProbe.EXCHANGES);
     }
 
     private Delay clientDelay(String name, int exchanges) {
         try {
-            return clients.measure(probeOf(name), exchanges, Probe.TIMEOUT);
+            return clients.measure(probeOf(name), exchanges, NodeProbe.TIMEOUT);
         } catch (IOException e) {
             throw new NetworkException(name + ": its probe does not answer a client: " + e.getMessage(), e);
         }
@@ -123,7 +123,7 @@ abstract class ProbedNetwork implements Network, ClientProxies.Source {
     @Override
     public Transfer clientTransfer(String name, int bytes) {
         try {
-            return clients.transfer(probeOf(name), bytes, Probe.TRANSFER_TIMEOUT);
+            return clients.transfer(probeOf(name), bytes, NodeProbe.TRANSFER_TIMEOUT);
         } catch (IOException e) {
             throw new NetworkException(name + ": its probe transfers nothing to a client: " + e.getMessage(), e);
         }
@@ -137,7 +137,7 @@ abstract class ProbedNetwork implements Network, ClientProxies.Source {
 
     @Override
     public Held holdClient(String name) {
-        return new HeldByClient(probeOf(name), clock);
+        return new ClientProbeConnection(probeOf(name), clock);
     }
 
     /** A port forwarder is involved if clients do not connect to a node's own address. */

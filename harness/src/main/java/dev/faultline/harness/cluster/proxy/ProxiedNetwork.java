@@ -160,7 +160,7 @@ public final class ProxiedNetwork extends FaultableNetwork implements ProxyRoute
 
     @Override
     public SystemTraffic systemTraffic() {
-        return new MeteredTraffic(this);
+        return new BypassMeter(this);
     }
 
     /** Resets the connections between nodes that are older than the proxies, so that the system opens them again. */

@@ -40,8 +40,8 @@ final class ProxiedNode {
     private final Ports ports;
     private final @Nullable SharedHost shared;
     private final ProxyPlan plan;
-    private final Proxies proxies;
-    private final Probe probe;
+    private final NodeToxiproxy proxies;
+    private final NodeProbe probe;
     private final Firewall firewall = new Firewall(this);
     private final PacketMeter meter = new PacketMeter(firewall);
     private volatile List<String> addresses;
@@ -55,8 +55,8 @@ final class ProxiedNode {
         this.ports = ports;
         this.shared = shared;
         this.plan = new ProxyPlan(node.address(), node.portsOr(ports));
-        this.proxies = new Proxies(node.name(), node.fromHere(ProxyPlan.API_PORT));
-        this.probe = new Probe(node.shell());
+        this.proxies = new NodeToxiproxy(node.name(), node.fromHere(ProxyPlan.API_PORT));
+        this.probe = new NodeProbe(node.shell());
         this.addresses = List.of(node.address());
     }
 
@@ -127,7 +127,7 @@ final class ProxiedNode {
         return plan.specs();
     }
 
-    Proxies proxies() {
+    NodeToxiproxy proxies() {
         return proxies;
     }
 
@@ -136,29 +136,29 @@ final class ProxiedNode {
         peers.forEach(this::planPeer);
         proxies.awaitApi();
         proxies.create(plan.specs());
-        restore(chains(peers) + Rules.redirects(plan.specs(), gateway));
+        restore(chains(peers) + IptablesRules.redirects(plan.specs(), gateway));
         onNode(() -> {
             probe.start(address(), peers.stream().map(Node::address).toList());
             return name();
         });
     }
 
-    /** Adds the rules of {@link Rules#refusals}, and returns false if the kernel lacks a module for them. */
+    /** Adds the rules of {@link IptablesRules#refusals}, and returns false if the kernel lacks a module for them. */
     boolean prepareRefusals() {
-        return firewall.tryRestore(IpFamily.V4, Rules.refusals()).ok();
+        return firewall.tryRestore(IpFamily.V4, IptablesRules.refusals()).ok();
     }
 
     /** Refuses connections to the closed ports of these prepared peers, unless the kernel cannot copy packets. */
     void refuseFor(List<ProxiedNode> peers) {
         firewall.tryRestore(
                 IpFamily.V4,
-                Rules.copies(peers.stream()
+                IptablesRules.copies(peers.stream()
                         .flatMap(peer -> plan.toPeer(peer.name()).stream())
                         .toList()));
     }
 
     void bypassProxiesToPeers() {
-        restore(Rules.bypass());
+        restore(IptablesRules.bypass());
     }
 
     private List<ProxyPlan.Spec> planPeer(Node peer) {
@@ -167,7 +167,7 @@ final class ProxiedNode {
 
     private String chains(Collection<Node> peers) {
         return shared == null
-                ? Rules.chains()
+                ? IptablesRules.chains()
                 : shared.chains(
                         address(),
                         ports,
@@ -188,7 +188,7 @@ final class ProxiedNode {
         List<ProxyPlan.Spec> added = plan.addPeer(peer.name(), peer.address(), peerPorts);
         if (!added.isEmpty()) {
             proxies.create(added);
-            restore(Rules.redirects(added, gateway));
+            restore(IptablesRules.redirects(added, gateway));
         }
     }
 
@@ -199,7 +199,7 @@ final class ProxiedNode {
             firewall.coverIpv6();
         }
         proxies.create(plan.cover(byNode));
-        restore(Rules.onlyRedirects(
+        restore(IptablesRules.onlyRedirects(
                 plan.specs(),
                 gateway,
                 byNode.values().stream().flatMap(List::stream).toList()));
@@ -211,21 +211,21 @@ final class ProxiedNode {
         addresses.forEach(
                 (peer, address) -> byOldAddress.put(plan.toPeer(peer).get(0).address(), address));
         UnaryOperator<String> moved = address -> byOldAddress.getOrDefault(address, address);
-        Chains old = chains();
-        List<Rules.Drop> drops = old.drops().keySet().stream()
+        IptablesChains old = chains();
+        List<IptablesRules.Drop> drops = old.drops().keySet().stream()
                 .filter(drop -> byOldAddress.containsKey(drop.peer()))
                 .toList();
-        change(drops, Rules::mend);
+        change(drops, IptablesRules::mend);
         change(
                 drops.stream()
-                        .map(drop -> new Rules.Drop(drop.outgoing(), moved.apply(drop.peer()), drop.match()))
+                        .map(drop -> new IptablesRules.Drop(drop.outgoing(), moved.apply(drop.peer()), drop.match()))
                         .toList(),
-                Rules::cut);
-        restore(Rules.losses(old.losses().stream()
-                .map(loss -> new Rules.Loss(moved.apply(loss.peer()), loss.probability()))
+                IptablesRules::cut);
+        restore(IptablesRules.losses(old.losses().stream()
+                .map(loss -> new IptablesRules.Loss(moved.apply(loss.peer()), loss.probability()))
                 .toList()));
         whileUnreachable(byOldAddress.keySet(), () -> addresses.forEach(this::follow));
-        restore(Rules.onlyRedirects(plan.specs(), gateway, List.of()));
+        restore(IptablesRules.onlyRedirects(plan.specs(), gateway, List.of()));
     }
 
     private void follow(String peer, String address) {
@@ -259,7 +259,7 @@ final class ProxiedNode {
     void resetBypasses() {
         List<ProxyPlan.Spec> toPeers =
                 plan.specs().stream().filter(spec -> !spec.forClients()).toList();
-        String filter = Sockets.bypasses(sockets(), toPeers).stream()
+        String filter = EstablishedSockets.bypasses(sockets(), toPeers).stream()
                 .map(socket -> "( sport = :%d and dst %s )"
                         .formatted(socket.localPort(), IpFamily.endpoint(socket.remote(), socket.remotePort())))
                 .collect(Collectors.joining(" or "));
@@ -269,17 +269,17 @@ final class ProxiedNode {
     }
 
     /** Adds only the rules that are missing, so that no rule is duplicated and existing counters keep their values. */
-    synchronized void cut(Collection<Rules.Drop> drops) {
-        Set<Rules.Drop> existing = chains().drops().keySet();
-        change(drops.stream().filter(drop -> !existing.contains(drop)).toList(), Rules::cut);
+    synchronized void cut(Collection<IptablesRules.Drop> drops) {
+        Set<IptablesRules.Drop> existing = chains().drops().keySet();
+        change(drops.stream().filter(drop -> !existing.contains(drop)).toList(), IptablesRules::cut);
     }
 
-    synchronized void mend(Collection<Rules.Drop> drops) {
-        Set<Rules.Drop> existing = chains().drops().keySet();
-        change(drops.stream().filter(existing::contains).toList(), Rules::mend);
+    synchronized void mend(Collection<IptablesRules.Drop> drops) {
+        Set<IptablesRules.Drop> existing = chains().drops().keySet();
+        change(drops.stream().filter(existing::contains).toList(), IptablesRules::mend);
     }
 
-    private void change(List<Rules.Drop> drops, Function<List<Rules.Drop>, String> rules) {
+    private void change(List<IptablesRules.Drop> drops, Function<List<IptablesRules.Drop>, String> rules) {
         if (!drops.isEmpty()) {
             restore(rules.apply(drops));
         }
@@ -287,24 +287,24 @@ final class ProxiedNode {
 
     /** Drops packets from these peers with this probability, which replaces any earlier one. */
     synchronized void lose(Collection<String> peers, double probability) {
-        List<Rules.Loss> losses = lossesBut(peers);
-        peers.forEach(peer -> losses.add(new Rules.Loss(peer, probability)));
-        restore(Rules.losses(losses));
+        List<IptablesRules.Loss> losses = lossesBut(peers);
+        peers.forEach(peer -> losses.add(new IptablesRules.Loss(peer, probability)));
+        restore(IptablesRules.losses(losses));
     }
 
     synchronized void unlose(Collection<String> peers) {
-        restore(Rules.losses(lossesBut(peers)));
+        restore(IptablesRules.losses(lossesBut(peers)));
     }
 
-    private List<Rules.Loss> lossesBut(Collection<String> peers) {
-        List<Rules.Loss> losses = new ArrayList<>(chains().losses());
+    private List<IptablesRules.Loss> lossesBut(Collection<String> peers) {
+        List<IptablesRules.Loss> losses = new ArrayList<>(chains().losses());
         losses.removeIf(loss -> peers.contains(loss.peer()));
         return losses;
     }
 
     /** Removes the fault rules and the toxics. If one removal fails, the other still runs. */
     synchronized void heal() {
-        AllAtOnce.each(List.of(() -> restore(Rules.mendAll()), proxies::reset), Runnable::run);
+        AllAtOnce.each(List.of(() -> restore(IptablesRules.mendAll()), proxies::reset), Runnable::run);
     }
 
     /**
@@ -333,7 +333,7 @@ final class ProxiedNode {
         return !result.timedOut();
     }
 
-    Chains chains() {
+    IptablesChains chains() {
         return firewall.chains();
     }
 
@@ -354,7 +354,7 @@ final class ProxiedNode {
      * closing the second socket itself when it loses the first.
      */
     void reset(List<ProxyPlan.Spec> specs) {
-        String filter = Sockets.proxyEnds(sockets(), specs);
+        String filter = EstablishedSockets.proxyEnds(sockets(), specs);
         if (filter.isEmpty()) {
             return;
         }
@@ -370,36 +370,37 @@ final class ProxiedNode {
     ConnectionResets.Count resetAll() {
         String script = "ss -tnHe state established \"$1\" && ss -K -tnH state established \"$1\" > /dev/null"
                 + " && echo after && ss -tnHe state established \"$1\"";
-        String filter = Sockets.withOtherHosts(address());
+        String filter = EstablishedSockets.withOtherHosts(address());
         String[] lists = orThrow(
                         "ss -K", onNode(() -> node.shell().exec("sh", "-c", script, "resetting connections", filter)))
                 .split("(?m)^after$", -1);
-        List<Sockets.Socket> before = Sockets.parse(lists[0]);
-        long survived =
-                Sockets.parse(lists[1]).stream().filter(before::contains).count();
+        List<EstablishedSockets.Socket> before = EstablishedSockets.parse(lists[0]);
+        long survived = EstablishedSockets.parse(lists[1]).stream()
+                .filter(before::contains)
+                .count();
         return new ConnectionResets.Count(before.size(), (int) survived);
     }
 
-    <T> T probe(Function<Probe, T> query) {
+    <T> T probe(Function<NodeProbe, T> query) {
         return onNode(() -> query.apply(probe));
     }
 
     /** The connections to these peers that bypass the proxies in two consecutive listings. */
-    Set<Sockets.Socket> bypasses(Collection<String> peers) {
+    Set<EstablishedSockets.Socket> bypasses(Collection<String> peers) {
         List<ProxyPlan.Spec> specs = plan.specs().stream()
                 .filter(spec -> spec.peer() != null && peers.contains(spec.peer()))
                 .toList();
-        Set<Sockets.Socket> first = Sockets.bypasses(sockets(), specs);
+        Set<EstablishedSockets.Socket> first = EstablishedSockets.bypasses(sockets(), specs);
         if (!first.isEmpty()) {
             // The listing is not atomic, and may show only one end of a connection that has just closed.
-            first.retainAll(Sockets.bypasses(sockets(), specs));
+            first.retainAll(EstablishedSockets.bypasses(sockets(), specs));
         }
         return first;
     }
 
-    private List<Sockets.Socket> sockets() {
+    private List<EstablishedSockets.Socket> sockets() {
         Shell.Result listed = onNode(() -> node.shell().exec("ss", "-tnHe", "state", "established"));
-        return Sockets.parse(orThrow("ss", listed));
+        return EstablishedSockets.parse(orThrow("ss", listed));
     }
 
     String fingerprint() {

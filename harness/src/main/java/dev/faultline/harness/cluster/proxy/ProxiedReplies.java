@@ -38,8 +38,8 @@ record ProxiedReplies(ProxiedNode node, List<ProxyPlan.Spec> specs) implements R
     }
 
     private void changeConnectionBlock(String change) {
-        node.restore(Rules.mangle(specs.stream()
-                .map(spec -> change + Rules.IN + " -p tcp --syn --dport " + spec.listen() + " -j DROP")
+        node.restore(IptablesRules.mangle(specs.stream()
+                .map(spec -> change + IptablesRules.IN + " -p tcp --syn --dport " + spec.listen() + " -j DROP")
                 .toList()));
     }
 
@@ -63,14 +63,14 @@ record ProxiedReplies(ProxiedNode node, List<ProxyPlan.Spec> specs) implements R
         return proxies(ofProbe)
                 .map(spec -> Counter.from(
                         spec.address(),
-                        (spec.forClients() ? "" : "! -i lo ") + Rules.DATA + REPLY_FROM_PORT + spec.port()))
+                        (spec.forClients() ? "" : "! -i lo ") + IptablesRules.DATA + REPLY_FROM_PORT + spec.port()))
                 .toList();
     }
 
     private List<Counter> delivered(boolean ofProbe) {
         return proxies(ofProbe)
                 .flatMap(spec -> node.firewall().families().stream()
-                        .map(family -> new Counter(family, "OUTPUT", Rules.DATA + "--sport " + spec.listen())))
+                        .map(family -> new Counter(family, "OUTPUT", IptablesRules.DATA + "--sport " + spec.listen())))
                 .toList();
     }
 

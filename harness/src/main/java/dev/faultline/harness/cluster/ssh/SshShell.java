@@ -74,7 +74,7 @@ public final class SshShell implements Shell, AutoCloseable {
     public SshShell(String name, String address, int port, String user, SshKey identity, String hostKey, Clock clock) {
         this(
                 name,
-                new SshConnection(name, new RunLogin(name, address, port, user, identity, hostKey), clock),
+                new SshConnection(name, new PerRunLogin(name, address, port, user, identity, hostKey), clock),
                 clock,
                 new Semaphore(CHANNELS_MAX),
                 "");
@@ -129,14 +129,14 @@ public final class SshShell implements Shell, AutoCloseable {
      * @throws ShellException if it does not within the timeout
      */
     public void awaitReachable(Duration timeout) {
-        try (Capture nowhere = new Capture()) {
+        try (BoundedOutput nowhere = new BoundedOutput()) {
             connection
                     .open("exec", ChannelExec.class, prepared("true", nowhere, nowhere), timeout)
                     .disconnect();
         }
     }
 
-    private static SshConnection.Setup<ChannelExec> prepared(String script, Capture out, Capture err) {
+    private static SshConnection.Setup<ChannelExec> prepared(String script, BoundedOutput out, BoundedOutput err) {
         return channel -> {
             channel.setCommand(script);
             channel.setInputStream(null);
@@ -154,14 +154,14 @@ public final class SshShell implements Shell, AutoCloseable {
         List<String> guarded = new ArrayList<>(List.of("timeout", "-k", "1", seconds));
         guarded.addAll(command);
         // The trailing exit keeps sh from exec'ing timeout, in which case a kill would leave no exit code.
-        return run(before + ShellQuoting.command(guarded) + "; exit $?", timeout, StepName.of(command));
+        return run(before + ShellQuoting.command(guarded) + "; exit $?", timeout, CommandLabel.of(command));
     }
 
     private Result run(String script, Duration timeout, String step) {
         channels.acquireUninterruptibly();
         try {
-            Capture out = new Capture();
-            Capture err = new Capture();
+            BoundedOutput out = new BoundedOutput();
+            BoundedOutput err = new BoundedOutput();
             long start = clock.nanos();
             ChannelExec channel =
                     connection.open("exec", ChannelExec.class, prepared(script, out, err), CONNECT_TIMEOUT);
@@ -205,7 +205,7 @@ public final class SshShell implements Shell, AutoCloseable {
 
     @Override
     public long daemon(String log, List<String> command) {
-        String pid = script("starting " + StepName.of(command), daemonScript(log, command))
+        String pid = script("starting " + CommandLabel.of(command), daemonScript(log, command))
                 .orThrow();
         daemons.add(pid.strip());
         return Long.parseLong(pid.strip());

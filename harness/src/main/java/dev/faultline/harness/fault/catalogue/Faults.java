@@ -5,10 +5,10 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.InjectsFaults;
-import dev.faultline.harness.fault.internal.NamedOnly;
+import dev.faultline.harness.fault.internal.OptInKinds;
 import dev.faultline.harness.fault.internal.action.ActionFault;
 import dev.faultline.harness.fault.internal.action.ActionKind;
-import dev.faultline.harness.fault.internal.limit.Limits;
+import dev.faultline.harness.fault.internal.limit.ResourceLimitHealer;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class Faults {
     /** Also the kinds that are drawn only when they are named. */
     private static final List<FaultKind> BUILT_IN = WITH_COMBINED.isEmpty()
             ? List.of() // the service file is missing, which the loader reports
-            : Stream.concat(WITH_COMBINED.stream(), NamedOnly.KINDS.stream()).toList();
+            : Stream.concat(WITH_COMBINED.stream(), OptInKinds.KINDS.stream()).toList();
 
     private static final Map<ClassLoader, List<FaultKind>> LOADED = new WeakHashMap<>();
 
@@ -72,7 +72,7 @@ public final class Faults {
      */
     public static List<FaultKind> available(SystemUnderTest system) {
         List<FaultKind> kinds = new ArrayList<>(available());
-        List<FaultKind> adapted = NamedOnly.of(system);
+        List<FaultKind> adapted = OptInKinds.of(system);
         for (Action action : system.actions()) {
             kinds.removeIf(kind -> isNamedOnly(kind) && kind.name().equals(action.name()));
             if (names(kinds).contains(action.name())) {
@@ -81,12 +81,12 @@ public final class Faults {
             }
             kinds.add(new ActionKind(action));
         }
-        kinds.replaceAll(kind -> isNamedOnly(kind) ? adapted.get(NamedOnly.KINDS.indexOf(kind)) : kind);
+        kinds.replaceAll(kind -> isNamedOnly(kind) ? adapted.get(OptInKinds.KINDS.indexOf(kind)) : kind);
         return List.copyOf(kinds);
     }
 
     private static boolean isNamedOnly(FaultKind kind) {
-        return NamedOnly.KINDS.contains(kind);
+        return OptInKinds.KINDS.contains(kind);
     }
 
     /** The system's actions, as kinds. */
@@ -202,7 +202,7 @@ public final class Faults {
         if (field.cluster() instanceof InjectsFaults own) {
             return own.restore(field);
         }
-        Limits.liftAll(field.cluster());
+        ResourceLimitHealer.liftAll(field.cluster());
         List<String> left = new ArrayList<>();
         for (int i = ALL.size() - 1; i >= 0; i--) {
             left.addAll(ALL.get(i).restore(field));

@@ -51,7 +51,7 @@ final class ClockInjection implements Injection {
     private final SortedMap<String, Reading> after = new ConcurrentSkipListMap<>();
     private final SortedMap<String, List<Reading>> levels = new ConcurrentSkipListMap<>();
     private final SortedMap<String, SystemClocks> startedBefore = new ConcurrentSkipListMap<>();
-    private final SortedMap<String, Family> families = new ConcurrentSkipListMap<>();
+    private final SortedMap<String, DescendantClocks> families = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Duration> gaps = new ConcurrentSkipListMap<>();
     private final SortedMap<String, String> bypasses = new ConcurrentSkipListMap<>();
     private final long from;
@@ -111,7 +111,7 @@ final class ClockInjection implements Injection {
     private void observeOthers(String name, Process main) {
         PortOwners owners =
                 PortOwners.on(field.cluster(), field.system(), field.cluster().node(name));
-        Family family = Family.of(
+        DescendantClocks family = DescendantClocks.of(
                 clocks(name, main).others(),
                 requireNonNull(startedBefore.get(name)).others(),
                 TOLERANCE);
@@ -248,8 +248,8 @@ final class ClockInjection implements Injection {
                 + " ms after the heal";
     }
 
-    private Family family(String name) {
-        return families.getOrDefault(name, Family.NONE);
+    private DescendantClocks family(String name) {
+        return families.getOrDefault(name, DescendantClocks.NONE);
     }
 
     private static String extremes(List<Reading> readings) {

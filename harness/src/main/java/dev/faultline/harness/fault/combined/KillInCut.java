@@ -86,6 +86,6 @@ public record KillInCut(
 
     @Override
     public Injection inject(Field field) {
-        return new KillInCutInjection(field, this);
+        return new KillInPartitionInjection(field, this);
     }
 }

@@ -6,7 +6,7 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
-import dev.faultline.harness.fault.internal.trap.Loss;
+import dev.faultline.harness.fault.internal.trap.LostData;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import dev.faultline.harness.time.Await;
@@ -40,7 +40,7 @@ final class LostWritesInjection implements Injection {
     private final Map<String, Process> victims = new ConcurrentHashMap<>();
     private final Set<Node> answering = new HashSet<>();
     private final Set<Node> readyToLose = ConcurrentHashMap.newKeySet();
-    private final Map<String, Loss> losses = new ConcurrentHashMap<>();
+    private final Map<String, LostData> losses = new ConcurrentHashMap<>();
     private final Map<String, Long> lies = new ConcurrentHashMap<>();
     private final long from;
     private long to;
@@ -108,7 +108,7 @@ final class LostWritesInjection implements Injection {
         AllAtOnce.each(nodes, node -> revival.signal(node, Objects.requireNonNull(victims.get(node.name())), "-KILL"));
         AllAtOnce.each(nodes, node -> {
             DiskHelper disk = DiskHelper.on(field.cluster(), node);
-            Loss loss = disk.cutPower(fault.shape(), fault.seed());
+            LostData loss = disk.cutPower(fault.shape(), fault.seed());
             if (revival.gone(node)) {
                 losses.put(node.name(), loss);
             }
@@ -144,14 +144,15 @@ final class LostWritesInjection implements Injection {
     @Override
     public Evidence evidence() {
         // If all nodes stall together, some may have had no write to tear, or none that changed a byte.
-        boolean proved = losses.values().stream().anyMatch(fault.shape().equals("torn") ? Loss::torn : Loss::any);
+        boolean proved =
+                losses.values().stream().anyMatch(fault.shape().equals("torn") ? LostData::torn : LostData::any);
         Map<String, Object> numbers = new TreeMap<>();
         List<String> parts = new ArrayList<>();
         for (Node node : nodes) {
             Process victim = Objects.requireNonNull(victims.get(node.name()));
             Optional<Process> successor = field.system().process(node);
             String next = successor.map(process -> Long.toString(process.pid())).orElse("-");
-            Loss loss = losses.getOrDefault(node.name(), Loss.NONE);
+            LostData loss = losses.getOrDefault(node.name(), LostData.NONE);
             long lied = lies.getOrDefault(node.name(), 0L);
             boolean ended = losses.containsKey(node.name())
                     && !successor.map(victim::equals).orElse(false);

@@ -27,19 +27,19 @@ interface BrokenConnections extends Fault {
 
     @Override
     default String shape() {
-        return Reach.of(this).shape(impairment());
+        return AffectedConnections.of(this).shape(impairment());
     }
 
     @Override
     default String summary() {
-        return impairment().word() + " " + Reach.of(this);
+        return impairment().word() + " " + AffectedConnections.of(this);
     }
 
     @Override
     default String description() {
-        String connections = Reach.of(this).ofClients()
+        String connections = AffectedConnections.of(this).ofClients()
                 ? "the client connections of " + String.join(" ", targets())
-                : "the connections on " + Reach.of(this);
+                : "the connections on " + AffectedConnections.of(this);
         return impairment() instanceof Impairment.Reset
                 ? "reset " + connections
                 : "leave " + connections + " half-open";
@@ -53,18 +53,18 @@ interface BrokenConnections extends Fault {
 
     @Override
     default Set<String> closedToClients() {
-        return Reach.of(this).ofClients() ? targets() : Set.of();
+        return AffectedConnections.of(this).ofClients() ? targets() : Set.of();
     }
 
     @Override
     default Map<String, Object> fields() {
-        return Reach.of(this).fields(Map.of());
+        return AffectedConnections.of(this).fields(Map.of());
     }
 
     /** The proof holds connections open from before the fault until after it. */
     @Override
     default Set<Claim> claims() {
-        Set<Claim> claims = new LinkedHashSet<>(Reach.of(this).claims());
+        Set<Claim> claims = new LinkedHashSet<>(AffectedConnections.of(this).claims());
         claims.addAll(Claim.hosts(targets(), true));
         links().forEach(link -> claims.addAll(Claim.hosts(List.of(link.from(), link.to()), true)));
         return claims;
@@ -73,6 +73,8 @@ interface BrokenConnections extends Fault {
     @Override
     default Injection inject(Field field) {
         return BypassProof.ofProxies(
-                field, Reach.of(this), () -> new ConnectionInjection(field, Reach.of(this), impairment()));
+                field,
+                AffectedConnections.of(this),
+                () -> new ConnectionInjection(field, AffectedConnections.of(this), impairment()));
     }
 }

@@ -4,8 +4,8 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.net.Link;
-import dev.faultline.harness.net.internal.Detours;
-import dev.faultline.harness.net.internal.Detours.Finding;
+import dev.faultline.harness.net.internal.IndirectRoutes;
+import dev.faultline.harness.net.internal.IndirectRoutes.Finding;
 import dev.faultline.harness.net.internal.SystemTraffic;
 import dev.faultline.harness.net.internal.SystemTraffic.Watch;
 import java.time.Duration;
@@ -42,17 +42,20 @@ final class BypassProof implements Injection {
     static Injection ofPartition(Field field, Set<Link> links, int port, Injection active) {
         Watch packets = watch(field, traffic -> traffic.acrossPartition(links, port));
         return new BypassProof(
-                active, packets, () -> Detours.of(field.cluster().network()).examine(links), Map.of());
+                active,
+                packets,
+                () -> IndirectRoutes.of(field.cluster().network()).examine(links),
+                Map.of());
     }
 
     static Injection ofLoss(Field field, Set<Link> links, Injection active) {
         Watch packets = watch(field, traffic -> traffic.aroundLoss(links));
-        Detours detours = Detours.of(field.cluster().network());
+        IndirectRoutes detours = IndirectRoutes.of(field.cluster().network());
         return new BypassProof(active, packets, () -> detours.examineAtReceivers(links), Map.of());
     }
 
     /** Injects a fault that reaches only what passes the proxies. */
-    static Injection ofProxies(Field field, Reach reach, Supplier<Injection> inject) {
+    static Injection ofProxies(Field field, AffectedConnections reach, Supplier<Injection> inject) {
         if (reach.ofClients()) {
             Watch packets = watch(field, traffic -> traffic.aroundClientProxies(reach.targets()));
             return new BypassProof(inject.get(), packets, Optional::empty, Map.of("bypasses", List.of()));

@@ -52,6 +52,7 @@ record ClientCut(SortedSet<String> targets) implements Fault {
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofProxies(field, Reach.of(this), () -> new ClientCutInjection(field, List.copyOf(targets)));
+        return BypassProof.ofProxies(
+                field, AffectedConnections.of(this), () -> new ClientPartitionInjection(field, List.copyOf(targets)));
     }
 }

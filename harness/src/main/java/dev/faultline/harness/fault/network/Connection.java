@@ -79,9 +79,9 @@ public final class Connection implements FaultKind {
     @Override
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         SortedSet<String> first = new TreeSet<>(List.of(targets.first()));
-        SortedSet<Link> links = Reach.ofClients(shape)
+        SortedSet<Link> links = AffectedConnections.ofClients(shape)
                 ? Collections.emptySortedSet()
-                : new TreeSet<>(List.of(DrawnLinks.one(nodes, targets, dice)));
+                : new TreeSet<>(List.of(LinkSelection.one(nodes, targets, dice)));
         return create(shape, first, links);
     }
 
@@ -99,16 +99,18 @@ public final class Connection implements FaultKind {
 
     @Override
     public Fault draw(String shape, Site site, Dice dice) {
-        return create(shape, site.targets(), site.linksUnless(Reach.ofClients(shape)));
+        return create(shape, site.targets(), site.linksUnless(AffectedConnections.ofClients(shape)));
     }
 
     @Override
     public List<Form> forms() {
         return List.of(
-                TunedClientFault.extend(
-                        form("Reset", "reset"), TunedClientFault.AFTER_MILLIS, TunedClientFault.AFTER_BYTES),
-                TunedClientFault.extend(
-                        form("HalfOpen", "half-open"), TunedClientFault.AFTER_MILLIS, TunedClientFault.LINGER_MILLIS),
+                ClientConnectionFault.extend(
+                        form("Reset", "reset"), ClientConnectionFault.AFTER_MILLIS, ClientConnectionFault.AFTER_BYTES),
+                ClientConnectionFault.extend(
+                        form("HalfOpen", "half-open"),
+                        ClientConnectionFault.AFTER_MILLIS,
+                        ClientConnectionFault.LINGER_MILLIS),
                 form("LostReply", "lost-reply"));
     }
 
@@ -116,8 +118,8 @@ public final class Connection implements FaultKind {
         return new Form(
                 name,
                 NAME,
-                Reach.shapes(shape),
+                AffectedConnections.shapes(shape),
                 List.of("targets", "links"),
-                f -> create(shape, f.nodes("targets"), Reach.links(f)));
+                f -> create(shape, f.nodes("targets"), AffectedConnections.links(f)));
     }
 }

@@ -43,7 +43,7 @@ final class ConnectionInjection implements Injection {
 
     private final Field field;
     private final Network network;
-    private final Reach reach;
+    private final AffectedConnections reach;
     private final boolean resets;
     private final Map<String, Held> held;
     private final long began;
@@ -54,7 +54,7 @@ final class ConnectionInjection implements Injection {
     private Map<String, Fate> ending = Map.of();
     private long to;
 
-    ConnectionInjection(Field field, Reach reach, Impairment how) {
+    ConnectionInjection(Field field, AffectedConnections reach, Impairment how) {
         this.field = field;
         this.network = field.cluster().network();
         this.reach = reach;
@@ -215,7 +215,7 @@ final class ConnectionInjection implements Injection {
     }
 
     private Map<String, Fate> fates(Map<String, Held> connections) {
-        return Reach.each(
+        return AffectedConnections.each(
                 field.cluster(),
                 new TreeSet<>(connections.keySet()),
                 Function.identity(),

@@ -77,6 +77,6 @@ public record Cut(String shape, SortedSet<String> targets, SortedSet<Link> links
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofPartition(field, links, 0, new CutInjection(field, this));
+        return BypassProof.ofPartition(field, links, 0, new PartitionInjection(field, this));
     }
 }

@@ -19,17 +19,19 @@ interface DegradedConnections extends Fault {
 
     @Override
     default String shape() {
-        return Reach.of(this).shape(impairment());
+        return AffectedConnections.of(this).shape(impairment());
     }
 
     @Override
     default Set<Claim> claims() {
-        return Reach.of(this).claims();
+        return AffectedConnections.of(this).claims();
     }
 
     @Override
     default Injection inject(Field field) {
         return BypassProof.ofProxies(
-                field, Reach.of(this), () -> SampledInjection.start(field, Reach.of(this), impairment()));
+                field,
+                AffectedConnections.of(this),
+                () -> SampledInjection.start(field, AffectedConnections.of(this), impairment()));
     }
 }

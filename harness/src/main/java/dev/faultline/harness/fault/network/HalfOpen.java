@@ -14,7 +14,7 @@ import java.util.SortedSet;
 public record HalfOpen(SortedSet<String> targets, SortedSet<Link> links) implements BrokenConnections {
     public HalfOpen {
         targets = Fault.frozen(targets);
-        links = Fault.frozen(DrawnLinks.bothWays(links));
+        links = Fault.frozen(LinkSelection.bothWays(links));
     }
 
     @Override

@@ -27,11 +27,11 @@ public record Jitter(SortedSet<String> targets, SortedSet<Link> links, int jitte
 
     @Override
     public String summary() {
-        return "jitter of up to " + jitterMillis + " ms on " + Reach.of(this);
+        return "jitter of up to " + jitterMillis + " ms on " + AffectedConnections.of(this);
     }
 
     @Override
     public Map<String, Object> fields() {
-        return Reach.of(this).fields(Map.of("jitterMillis", jitterMillis));
+        return AffectedConnections.of(this).fields(Map.of("jitterMillis", jitterMillis));
     }
 }

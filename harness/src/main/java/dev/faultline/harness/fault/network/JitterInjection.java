@@ -18,7 +18,7 @@ final class JitterInjection extends SampledInjection<Duration> {
 
     private final Duration enough;
 
-    JitterInjection(Field field, Reach reach, int mostMillis) {
+    JitterInjection(Field field, AffectedConnections reach, int mostMillis) {
         super(field, reach);
         this.enough = Duration.ofMillis(mostMillis).dividedBy(4);
     }

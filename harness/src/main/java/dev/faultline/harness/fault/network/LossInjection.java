@@ -59,7 +59,8 @@ final class LossInjection implements Injection {
         this.field = field;
         this.network = field.cluster().network();
         this.loss = loss;
-        this.before = Datagrams.trafficBefore(field, loss.links(), BEFORE_NANOS, EDGE_NANOS / 2, LossInjection::whole);
+        this.before = ProbeDatagramCounts.trafficBefore(
+                field, loss.links(), BEFORE_NANOS, EDGE_NANOS / 2, LossInjection::whole);
         network.lose(loss.links(), loss.probability());
         this.activeAt = field.clock().nanos();
     }
@@ -79,7 +80,7 @@ final class LossInjection implements Injection {
     public Evidence evidence() {
         Traffic during = network.traffic(activeAt, healing);
         Traffic after = trafficAfter();
-        SortedSet<Link> others = Datagrams.controls(field, loss.links());
+        SortedSet<Link> others = ProbeDatagramCounts.controls(field, loss.links());
         // The network's list would name the other active faults too.
         List<String> left = field.others().active().isEmpty() ? network.inForce() : List.of();
         boolean proved = left.isEmpty()
@@ -95,21 +96,22 @@ final class LossInjection implements Injection {
                 summary(during, after, others, left),
                 Map.of(
                         "askedPercent", 100 * loss.probability(),
-                        "measuredPercent", percentLost(Datagrams.total(during, loss.links())),
-                        "datagrams", Datagrams.matrix(field.cluster().names(), before, during, after)));
+                        "measuredPercent", percentLost(ProbeDatagramCounts.total(during, loss.links())),
+                        "datagrams", ProbeDatagramCounts.matrix(field.cluster().names(), before, during, after)));
     }
 
     private String summary(Traffic during, Traffic after, Set<Link> others, List<String> left) {
-        Traffic.Count lossy = Datagrams.total(during, loss.links());
+        Traffic.Count lossy = ProbeDatagramCounts.total(during, loss.links());
         return String.format(
                         Locale.ROOT,
                         "%.1f %% of %d probe datagrams were lost (the target was ",
                         percentLost(lossy),
                         lossy.sent())
                 + loss.percent() + " %" + tooShort(during) + "); "
-                + (others.isEmpty() ? "" : Datagrams.total(during, others) + " arrived on other links; ")
-                + "on the affected links, " + Datagrams.total(before, loss.links()) + " arrived before the fault and "
-                + Datagrams.total(after, loss.links()) + " after the heal"
+                + (others.isEmpty() ? "" : ProbeDatagramCounts.total(during, others) + " arrived on other links; ")
+                + "on the affected links, " + ProbeDatagramCounts.total(before, loss.links())
+                + " arrived before the fault and "
+                + ProbeDatagramCounts.total(after, loss.links()) + " after the heal"
                 + (left.isEmpty() ? "" : "; still active: " + String.join(", ", left));
     }
 

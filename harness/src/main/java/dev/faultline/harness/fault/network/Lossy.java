@@ -97,10 +97,10 @@ public final class Lossy implements FaultKind {
     @Override
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         if (shape.equals("link")) {
-            Link link = DrawnLinks.one(nodes, targets, dice);
-            return new Loss(shape, DrawnLinks.ends(link), new TreeSet<>(List.of(link)), probability);
+            Link link = LinkSelection.one(nodes, targets, dice);
+            return new Loss(shape, LinkSelection.ends(link), new TreeSet<>(List.of(link)), probability);
         }
-        return new Loss("nodes", targets, DrawnLinks.around(nodes, targets), probability);
+        return new Loss("nodes", targets, LinkSelection.around(nodes, targets), probability);
     }
 
     @Override
@@ -116,7 +116,7 @@ public final class Lossy implements FaultKind {
         return new Loss(
                 shape,
                 site.targets(),
-                shape.equals("link") ? site.links() : DrawnLinks.bothWays(site.links()),
+                shape.equals("link") ? site.links() : LinkSelection.bothWays(site.links()),
                 probability);
     }
 

@@ -15,11 +15,11 @@ import java.util.SortedSet;
  * @param links both directions of each link, so that either node may be the caller; empty for client connections
  */
 record LostReply(SortedSet<String> targets, SortedSet<Link> links) implements BrokenConnections {
-    static final List<String> SHAPES = Reach.shapes("lost-reply");
+    static final List<String> SHAPES = AffectedConnections.shapes("lost-reply");
 
     LostReply {
         targets = Fault.frozen(targets);
-        links = Fault.frozen(DrawnLinks.bothWays(links));
+        links = Fault.frozen(LinkSelection.bothWays(links));
     }
 
     @Override
@@ -34,7 +34,7 @@ record LostReply(SortedSet<String> targets, SortedSet<Link> links) implements Br
 
     @Override
     public String summary() {
-        return "lose the replies " + (links.isEmpty() ? "to the " : "on ") + new Reach(targets, links);
+        return "lose the replies " + (links.isEmpty() ? "to the " : "on ") + new AffectedConnections(targets, links);
     }
 
     @Override
@@ -44,7 +44,7 @@ record LostReply(SortedSet<String> targets, SortedSet<Link> links) implements Br
 
     @Override
     public Injection inject(Field field) {
-        Reach reach = new Reach(targets, links);
+        AffectedConnections reach = new AffectedConnections(targets, links);
         return BypassProof.ofProxies(field, reach, () -> new LostReplyInjection(field, reach));
     }
 }

@@ -26,7 +26,7 @@ final class LostReplyInjection implements Injection {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Field field;
-    private final Reach reach;
+    private final AffectedConnections reach;
     private final List<ReplyPath> paths;
     private final List<Held> held;
     private final boolean answeredBefore;
@@ -39,7 +39,7 @@ final class LostReplyInjection implements Injection {
     private List<Totals> atEnd;
     private long to;
 
-    LostReplyInjection(Field field, Reach reach) {
+    LostReplyInjection(Field field, AffectedConnections reach) {
         SystemTraffic traffic = SystemTraffic.of(field.cluster().network())
                 .orElseThrow(() -> new IllegalStateException("the network of this provider cannot withhold replies"));
         this.field = field;

@@ -27,16 +27,16 @@ public record Narrow(SortedSet<String> targets, SortedSet<Link> links, int kilob
 
     @Override
     public String summary() {
-        return "narrow " + Reach.of(this) + " to " + kilobytesPerSecond + " KB/s";
+        return "narrow " + AffectedConnections.of(this) + " to " + kilobytesPerSecond + " KB/s";
     }
 
     @Override
     public String description() {
-        return "limit the bandwidth of " + Reach.of(this) + " to " + kilobytesPerSecond + " KB/s";
+        return "limit the bandwidth of " + AffectedConnections.of(this) + " to " + kilobytesPerSecond + " KB/s";
     }
 
     @Override
     public Map<String, Object> fields() {
-        return Reach.of(this).fields(Map.of("kilobytesPerSecond", kilobytesPerSecond));
+        return AffectedConnections.of(this).fields(Map.of("kilobytesPerSecond", kilobytesPerSecond));
     }
 }

@@ -149,10 +149,10 @@ public final class Partition implements FaultKind {
         return switch (shape) {
             case "ring" -> nodes.size() < 4 ? bridge(nodes, targets, outward, dice) : ring(nodes, dice);
             case "link" -> {
-                Link link = DrawnLinks.one(nodes, targets, dice);
+                Link link = LinkSelection.one(nodes, targets, dice);
                 yield new Cut(
                         shape,
-                        DrawnLinks.ends(link),
+                        LinkSelection.ends(link),
                         Links.oneWay(link.from(), link.to()),
                         List.of(List.of(link.from()), List.of(link.to())));
             }

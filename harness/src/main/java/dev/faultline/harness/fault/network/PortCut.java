@@ -72,6 +72,6 @@ public record PortCut(Cut partition, int port) implements Fault {
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofPartition(field, links(), port, new PortCutInjection(field, this));
+        return BypassProof.ofPartition(field, links(), port, new BlockedPortInjection(field, this));
     }
 }

@@ -14,7 +14,7 @@ import java.util.SortedSet;
 public record Reset(SortedSet<String> targets, SortedSet<Link> links) implements BrokenConnections {
     public Reset {
         targets = Fault.frozen(targets);
-        links = Fault.frozen(DrawnLinks.bothWays(links));
+        links = Fault.frozen(LinkSelection.bothWays(links));
     }
 
     @Override

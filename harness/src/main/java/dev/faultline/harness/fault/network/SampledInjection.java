@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 abstract class SampledInjection<T> implements Injection {
     final Network network;
-    final Reach reach;
+    final AffectedConnections reach;
     private final Field field;
     private Map<String, Sample<T>> before = Map.of();
     private Map<String, Sample<T>> atStart = Map.of();
@@ -46,16 +46,16 @@ abstract class SampledInjection<T> implements Injection {
     /** What the samples of one path show. */
     record PathProof(boolean impaired, String summary, Map<String, Object> numbers) {}
 
-    SampledInjection(Field field, Reach reach) {
+    SampledInjection(Field field, AffectedConnections reach) {
         this.field = field;
         this.network = field.cluster().network();
         this.reach = reach;
     }
 
-    static Injection start(Field field, Reach reach, Impairment how) {
+    static Injection start(Field field, AffectedConnections reach, Impairment how) {
         SampledInjection<?> injection = how instanceof Impairment.Jitter jitter
                 ? new JitterInjection(field, reach, jitter.mostMillis())
-                : new TransferInjection(field, reach, Passage.of(how));
+                : new TransferInjection(field, reach, ImpairmentCheck.of(how));
         injection.impair(how);
         return injection;
     }
@@ -82,14 +82,15 @@ abstract class SampledInjection<T> implements Injection {
     }
 
     private Map<String, Sample<T>> measure(Predicate<Sample<T>> undisturbed) {
-        return Looks.undisturbed(
+        return MeasurementRetries.undisturbed(
                 () -> reach.each(
                         field.cluster(), node -> split(measureAsClient(node), reach.direction()), this::sample),
                 undisturbed);
     }
 
     private Sample<T> sample(Link link) {
-        BothEnds<Stream<RoundTrip<T>>> ends = BothEnds.of(field.cluster(), link, this::measureBetween);
+        TwoWayMeasurement<Stream<RoundTrip<T>>> ends =
+                TwoWayMeasurement.of(field.cluster(), link, this::measureBetween);
         Sample<T> sample = split(ends.opened(), Direction.REQUESTS).and(split(ends.accepted(), Direction.REPLIES));
         return reach.links().contains(link.reversed()) ? new Sample<>(sample.hit(), List.of()) : sample;
     }
@@ -125,7 +126,7 @@ abstract class SampledInjection<T> implements Injection {
             PathProof proof = prove(on(path, before), on(path, atStart), on(path, atEnd), on(path, after));
             proved &= isUnimpaired(on(path, before)) && proof.impaired() && isUnimpaired(on(path, after));
             numbers.put(path, proof.numbers());
-            parts.add(Reach.probesOn(path) + " " + proof.summary());
+            parts.add(AffectedConnections.probesOn(path) + " " + proof.summary());
         }
         return new Evidence(proved, from, to, method(), String.join("; ", parts), numbers);
     }

@@ -29,16 +29,16 @@ public record Slice(SortedSet<String> targets, SortedSet<Link> links, int sliceB
 
     @Override
     public String summary() {
-        return "slice " + Reach.of(this) + " into " + sliceBytes + " bytes";
+        return "slice " + AffectedConnections.of(this) + " into " + sliceBytes + " bytes";
     }
 
     @Override
     public String description() {
-        return "fragment the traffic of " + Reach.of(this) + " into pieces of " + sliceBytes + " bytes";
+        return "fragment the traffic of " + AffectedConnections.of(this) + " into pieces of " + sliceBytes + " bytes";
     }
 
     @Override
     public Map<String, Object> fields() {
-        return Reach.of(this).fields(Map.of("sliceBytes", sliceBytes, "pauseMicros", pauseMicros));
+        return AffectedConnections.of(this).fields(Map.of("sliceBytes", sliceBytes, "pauseMicros", pauseMicros));
     }
 }

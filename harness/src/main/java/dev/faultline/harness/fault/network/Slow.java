@@ -89,7 +89,7 @@ public final class Slow implements FaultKind {
         if (shape.equals("client") || nodes.size() < 2) {
             return new SlowClients(targets, LATENCY, JITTER);
         }
-        Link link = DrawnLinks.one(nodes, targets, dice);
+        Link link = LinkSelection.one(nodes, targets, dice);
         return new SlowLinks(new TreeSet<>(List.of(targets.first())), new TreeSet<>(List.of(link)), LATENCY, JITTER);
     }
 
@@ -100,7 +100,7 @@ public final class Slow implements FaultKind {
 
     @Override
     public Fault draw(String shape, Site site, Dice dice) {
-        SortedSet<Link> links = site.linksUnless(shape.equals("client") || Reach.ofClients(shape));
+        SortedSet<Link> links = site.linksUnless(shape.equals("client") || AffectedConnections.ofClients(shape));
         if (!shape.equals("client") && !shape.equals("link")) {
             return impaired(shape, site.targets(), links);
         }
@@ -110,9 +110,10 @@ public final class Slow implements FaultKind {
     }
 
     private static Fault impaired(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
-        boolean clients = Reach.ofClients(shape) || nodes.size() < 2;
-        SortedSet<Link> links =
-                clients ? Collections.emptySortedSet() : new TreeSet<>(List.of(DrawnLinks.one(nodes, targets, dice)));
+        boolean clients = AffectedConnections.ofClients(shape) || nodes.size() < 2;
+        SortedSet<Link> links = clients
+                ? Collections.emptySortedSet()
+                : new TreeSet<>(List.of(LinkSelection.one(nodes, targets, dice)));
         return impaired(shape, clients ? targets : new TreeSet<>(List.of(targets.first())), links);
     }
 
@@ -139,32 +140,36 @@ public final class Slow implements FaultKind {
                                 f.links("links"),
                                 f.millis("latencyMillis", 1),
                                 f.millis("jitterMillis", 0))),
-                TunedClientFault.extend(new Form(
+                ClientConnectionFault.extend(new Form(
                         "SlowClients",
                         NAME,
                         List.of("client"),
                         List.of("targets", "latencyMillis", "jitterMillis"),
                         f -> new SlowClients(
                                 f.nodes("targets"), f.millis("latencyMillis", 1), f.millis("jitterMillis", 0)))),
-                TunedClientFault.extend(new Form(
+                ClientConnectionFault.extend(new Form(
                         "Jitter",
                         NAME,
-                        Reach.shapes("jitter"),
+                        AffectedConnections.shapes("jitter"),
                         List.of("targets", "links", "jitterMillis"),
-                        f -> new Jitter(f.nodes("targets"), Reach.links(f), (int) f.whole("jitterMillis", 2, 10_000)))),
-                TunedClientFault.extend(new Form(
+                        f -> new Jitter(f.nodes("targets"), AffectedConnections.links(f), (int)
+                                f.whole("jitterMillis", 2, 10_000)))),
+                ClientConnectionFault.extend(new Form(
                         "Narrow",
                         NAME,
-                        Reach.shapes("bandwidth"),
+                        AffectedConnections.shapes("bandwidth"),
                         List.of("targets", "links", "kilobytesPerSecond"),
-                        f -> new Narrow(
-                                f.nodes("targets"), Reach.links(f), (int) f.whole("kilobytesPerSecond", 1, 1000)))),
-                TunedClientFault.extend(new Form(
+                        f -> new Narrow(f.nodes("targets"), AffectedConnections.links(f), (int)
+                                f.whole("kilobytesPerSecond", 1, 1000)))),
+                ClientConnectionFault.extend(new Form(
                         "Slice",
                         NAME,
-                        Reach.shapes("slicer"),
+                        AffectedConnections.shapes("slicer"),
                         List.of("targets", "links", "sliceBytes", "pauseMicros"),
-                        f -> new Slice(f.nodes("targets"), Reach.links(f), (int) f.whole("sliceBytes", 8, 1024), (int)
-                                f.whole("pauseMicros", 100, 20_000)))));
+                        f -> new Slice(
+                                f.nodes("targets"),
+                                AffectedConnections.links(f),
+                                (int) f.whole("sliceBytes", 8, 1024),
+                                (int) f.whole("pauseMicros", 100, 20_000)))));
     }
 }

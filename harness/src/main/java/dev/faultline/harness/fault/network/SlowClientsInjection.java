@@ -81,7 +81,7 @@ final class SlowClientsInjection implements Injection {
     }
 
     private Map<String, Delay> measure() {
-        return Reach.each(field.cluster(), slow.targets(), Function.identity(), network::clientDelay);
+        return AffectedConnections.each(field.cluster(), slow.targets(), Function.identity(), network::clientDelay);
     }
 
     private Delay less(Delay a, Delay b) {

@@ -49,11 +49,12 @@ public record SlowLinks(SortedSet<String> targets, SortedSet<Link> links, Durati
 
     @Override
     public Set<Claim> claims() {
-        return new Reach(targets, links).claims();
+        return new AffectedConnections(targets, links).claims();
     }
 
     @Override
     public Injection inject(Field field) {
-        return BypassProof.ofProxies(field, new Reach(targets, links), () -> new SlowLinksInjection(field, this));
+        return BypassProof.ofProxies(
+                field, new AffectedConnections(targets, links), () -> new SlowLinksInjection(field, this));
     }
 }

@@ -102,7 +102,8 @@ final class SlowLinksInjection implements Injection {
             Sample last = Objects.requireNonNull(after.get(name));
             proved &= !prompt(link, slowed) && sparesReverse(link, slowed) && prompt(link, first) && prompt(link, last);
             numbers.put(name, Map.of("before", first.numbers(), "during", slowed.numbers(), "after", last.numbers()));
-            parts.add(Reach.probesOn(name) + " took at least " + Durations.millis(slowed.least()) + " ms (at most "
+            parts.add(AffectedConnections.probesOn(name) + " took at least " + Durations.millis(slowed.least())
+                    + " ms (at most "
                     + Durations.millis(slowed.reverseMost()) + " ms in the opposite direction); they took "
                     + Durations.millis(first.least()) + " ms before the fault and " + Durations.millis(last.least())
                     + " ms after the heal");
@@ -127,15 +128,16 @@ final class SlowLinksInjection implements Injection {
     /** Measurements in parallel can disturb each other on a busy machine. Nothing disturbs a simulation. */
     private Map<String, Sample> measure(BiPredicate<Link, Sample> undisturbed) {
         boolean simulated = field.cluster().virtualTime().isPresent();
-        return Reach.each(
+        return AffectedConnections.each(
                 field.cluster(),
                 slow.links(),
                 Link::toString,
-                link -> Looks.first(() -> measure(link), sample -> simulated || undisturbed.test(link, sample)));
+                link -> MeasurementRetries.first(
+                        () -> measure(link), sample -> simulated || undisturbed.test(link, sample)));
     }
 
     private Sample measure(Link link) {
-        BothEnds<Delay> ends = BothEnds.of(field.cluster(), link, network::delay);
+        TwoWayMeasurement<Delay> ends = TwoWayMeasurement.of(field.cluster(), link, network::delay);
         Delay opened = ends.opened();
         Delay accepted = ends.accepted();
         return new Sample(opened.there(), accepted.back(), opened.back(), accepted.there());

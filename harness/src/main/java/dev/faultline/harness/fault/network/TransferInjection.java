@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 
 /** An active bandwidth limit or fragmentation, proved by transfers. */
 final class TransferInjection extends SampledInjection<Leg> {
-    private final Passage passage;
+    private final ImpairmentCheck passage;
 
-    TransferInjection(Field field, Reach reach, Passage passage) {
+    TransferInjection(Field field, AffectedConnections reach, ImpairmentCheck passage) {
         super(field, reach);
         this.passage = passage;
     }

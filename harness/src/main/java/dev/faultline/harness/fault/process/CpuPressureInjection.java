@@ -1,13 +1,13 @@
 package dev.faultline.harness.fault.process;
 
-import static dev.faultline.harness.fault.process.Throttling.LULL;
+import static dev.faultline.harness.fault.process.CpuThrottlingMeter.LULL;
 
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.fault.internal.limit.Limits;
+import dev.faultline.harness.fault.internal.limit.ResourceLimitHealer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class CpuPressureInjection implements Injection {
     private final Field field;
     private final CpuPressure pressure;
     private final List<Node> nodes;
-    private final Map<String, Throttling> seen = new TreeMap<>();
+    private final Map<String, CpuThrottlingMeter> seen = new TreeMap<>();
     private final long from;
     private long to;
 
@@ -26,28 +26,28 @@ final class CpuPressureInjection implements Injection {
         this.field = field;
         this.pressure = pressure;
         this.nodes = pressure.targets().stream().map(field.cluster()::node).toList();
-        nodes.forEach(node -> seen.put(node.name(), new Throttling(field, node)));
-        Limits.liftIfFails(field.cluster(), nodes, () -> {
+        nodes.forEach(node -> seen.put(node.name(), new CpuThrottlingMeter(field, node)));
+        ResourceLimitHealer.liftIfFails(field.cluster(), nodes, () -> {
             AllAtOnce.each(nodes, node -> field.cluster().resources().limitCores(node, pressure.percent() / 100.0));
-            seen.values().forEach(Throttling::begins);
+            seen.values().forEach(CpuThrottlingMeter::begins);
         });
         this.from = field.clock().nanos();
     }
 
     @Override
     public void observe() {
-        seen.values().forEach(Throttling::ends);
+        seen.values().forEach(CpuThrottlingMeter::ends);
         to = field.clock().nanos();
     }
 
     @Override
     public void heal() {
-        Limits.lift(field.cluster(), nodes);
+        ResourceLimitHealer.lift(field.cluster(), nodes);
     }
 
     @Override
     public Evidence evidence() {
-        AllAtOnce.each(List.copyOf(seen.values()), Throttling::measureAfter);
+        AllAtOnce.each(List.copyOf(seen.values()), CpuThrottlingMeter::measureAfter);
         Map<String, Object> numbers = new TreeMap<>();
         List<String> parts = new ArrayList<>();
         seen.forEach((name, throttling) -> {

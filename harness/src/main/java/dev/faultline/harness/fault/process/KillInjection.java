@@ -3,7 +3,7 @@ package dev.faultline.harness.fault.process;
 import static java.util.Objects.requireNonNull;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
@@ -77,7 +77,7 @@ final class KillInjection implements Injection {
     @Override
     public void observe() {
         noteSurvivors(node -> process(node).isPresent());
-        if (!(field.cluster() instanceof ManagedProcesses || field.cluster() instanceof ProcessNamespaces)) {
+        if (!(field.cluster() instanceof ManagedProcesses || field.cluster() instanceof HasPidNamespaces)) {
             nodes.stream().filter(node -> !survivors.contains(node.name())).forEach(this::noteListener);
         }
         to = field.clock().nanos();

@@ -1,6 +1,6 @@
 package dev.faultline.harness.fault.process;
 
-import dev.faultline.harness.cluster.internal.RestartPolicies;
+import dev.faultline.harness.cluster.internal.HasRestartPolicies;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Field;
@@ -84,7 +84,8 @@ public final class Killing extends SignalKind {
     public List<String> restore(Field field) {
         field.cluster().each(field.cluster().nodes(), node -> {
             // The supervisor starts such a node, after it has stored the exit code.
-            boolean supervised = field.cluster() instanceof RestartPolicies policies && policies.hasRestartPolicy(node);
+            boolean supervised =
+                    field.cluster() instanceof HasRestartPolicies policies && policies.hasRestartPolicy(node);
             if (!supervised && field.system().process(node).isEmpty()) {
                 field.system().start(node, field.cluster(), field.options(), false);
             }

@@ -6,7 +6,7 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.fault.internal.limit.Limits;
+import dev.faultline.harness.fault.internal.limit.ResourceLimitHealer;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +34,9 @@ final class MemoryPressureInjection implements Injection {
     private final List<Node> nodes;
     private final Map<String, Optional<Process>> processes = new TreeMap<>();
     private final Map<String, Long> limits = new ConcurrentSkipListMap<>();
-    private final Map<String, ControlGroup> before = new TreeMap<>();
-    private final Map<String, ControlGroup> during = new TreeMap<>();
-    private final Map<String, ControlGroup> after = new TreeMap<>();
+    private final Map<String, CgroupCounters> before = new TreeMap<>();
+    private final Map<String, CgroupCounters> during = new TreeMap<>();
+    private final Map<String, CgroupCounters> after = new TreeMap<>();
     private final Set<String> killed = new TreeSet<>();
     private final long from;
     private long to;
@@ -46,16 +46,17 @@ final class MemoryPressureInjection implements Injection {
         this.revival = new Revival(field);
         this.nodes = pressure.targets().stream().map(field.cluster()::node).toList();
         nodes.forEach(node -> {
-            ControlGroup now = ControlGroup.of(node);
+            CgroupCounters now = CgroupCounters.of(node);
             before.put(node.name(), now);
             processes.put(node.name(), field.system().process(node));
             limits.put(node.name(), now.memoryHeld() + pressure.spareMegabytes() * MEGABYTE);
         });
-        Limits.liftIfFails(field.cluster(), nodes, () -> {
+        ResourceLimitHealer.liftIfFails(field.cluster(), nodes, () -> {
             AllAtOnce.each(nodes, node -> limit(node, pressure.spareMegabytes() * MEGABYTE));
             AllAtOnce.each(
                     nodes,
-                    node -> GreedyReader.start(field.cluster(), node, pressure.spareMegabytes() + BEYOND_MEGABYTES));
+                    node -> PageCacheEvictor.start(
+                            field.cluster(), node, pressure.spareMegabytes() + BEYOND_MEGABYTES));
         });
         this.from = field.clock().nanos();
     }
@@ -71,7 +72,7 @@ final class MemoryPressureInjection implements Injection {
                 if (attempt == ATTEMPTS) {
                     throw e;
                 }
-                limits.put(node.name(), Math.max(limit, ControlGroup.of(node).memoryHeld()) + spare);
+                limits.put(node.name(), Math.max(limit, CgroupCounters.of(node).memoryHeld()) + spare);
             }
         }
     }
@@ -79,7 +80,7 @@ final class MemoryPressureInjection implements Injection {
     @Override
     public void observe() {
         nodes.forEach(node -> {
-            during.put(node.name(), ControlGroup.of(node));
+            during.put(node.name(), CgroupCounters.of(node));
             if (field.cluster().resources().ranOutOfMemory(node)) {
                 killed.add(node.name());
             }
@@ -89,10 +90,10 @@ final class MemoryPressureInjection implements Injection {
 
     @Override
     public void heal() {
-        Limits.lift(field.cluster(), nodes);
-        AllAtOnce.each(nodes, GreedyReader::stop);
+        ResourceLimitHealer.lift(field.cluster(), nodes);
+        AllAtOnce.each(nodes, PageCacheEvictor::stop);
         revival.startWhereNoneRuns(nodes);
-        nodes.forEach(node -> after.put(node.name(), ControlGroup.of(node)));
+        nodes.forEach(node -> after.put(node.name(), CgroupCounters.of(node)));
     }
 
     @Override
@@ -101,9 +102,9 @@ final class MemoryPressureInjection implements Injection {
         Map<String, Object> numbers = new TreeMap<>();
         List<String> parts = new ArrayList<>();
         for (Node node : nodes) {
-            ControlGroup then = before.getOrDefault(node.name(), ControlGroup.NONE);
-            ControlGroup now = during.getOrDefault(node.name(), ControlGroup.NONE);
-            ControlGroup lifted = after.getOrDefault(node.name(), ControlGroup.NONE);
+            CgroupCounters then = before.getOrDefault(node.name(), CgroupCounters.NONE);
+            CgroupCounters now = during.getOrDefault(node.name(), CgroupCounters.NONE);
+            CgroupCounters lifted = after.getOrDefault(node.name(), CgroupCounters.NONE);
             long refaulted = now.pagesRefaulted() - then.pagesRefaulted();
             boolean ended = !processes
                     .getOrDefault(node.name(), Optional.empty())

@@ -2,7 +2,7 @@ package dev.faultline.harness.fault.process;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest.Process;
@@ -81,7 +81,7 @@ final class PausedProcesses {
                 .collect(Collectors.joining("", "/proc/" + first.pid() + "/task/*/stat", ""));
         String script = "cat " + files + " 2>/dev/null | sed 's/^.*) //' | awk '{print $1, $12, $13}'";
         return Threads.parse(node.shell()
-                .script("reading the states of threads", ProcessNamespaces.adapt(field.cluster(), node, script))
+                .script("reading the states of threads", HasPidNamespaces.adapt(field.cluster(), node, script))
                 .orThrow());
     }
 

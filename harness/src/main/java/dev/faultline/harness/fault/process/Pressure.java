@@ -5,7 +5,7 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Form;
-import dev.faultline.harness.fault.internal.limit.Limits;
+import dev.faultline.harness.fault.internal.limit.ResourceLimitHealer;
 import dev.faultline.harness.system.Killable;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
@@ -77,8 +77,8 @@ public final class Pressure implements FaultKind {
 
     @Override
     public List<String> restore(Field field) {
-        Limits.lift(field.cluster(), field.cluster().nodes());
-        AllAtOnce.each(field.cluster().nodes(), GreedyReader::stop);
+        ResourceLimitHealer.lift(field.cluster(), field.cluster().nodes());
+        AllAtOnce.each(field.cluster().nodes(), PageCacheEvictor::stop);
         return List.of();
     }
 }

@@ -4,7 +4,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.LogText;
 import dev.faultline.harness.system.HasDisk;
@@ -70,7 +70,7 @@ public final class Revival {
      */
     public Optional<Duration> shutDown(Node node, Process process) {
         signal(node, process, "-" + (field.system() instanceof Stoppable system ? system.stopSignal(node) : "TERM"));
-        Optional<Duration> grace = field.cluster() instanceof ProcessNamespaces containers
+        Optional<Duration> grace = field.cluster() instanceof HasPidNamespaces containers
                 ? containers.gracePeriod(node)
                 : Optional.empty();
         boolean killed = grace.isPresent()

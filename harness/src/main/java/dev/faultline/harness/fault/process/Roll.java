@@ -33,6 +33,6 @@ public record Roll(SortedSet<String> targets) implements Fault {
 
     @Override
     public Injection inject(Field field) {
-        return new RollInjection(field, this);
+        return new RollingRestartInjection(field, this);
     }
 }

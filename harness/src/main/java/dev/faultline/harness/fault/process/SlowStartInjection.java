@@ -5,7 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.fault.internal.limit.Limits;
+import dev.faultline.harness.fault.internal.limit.ResourceLimitHealer;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ final class SlowStartInjection implements Injection {
     private final List<Node> nodes;
     private final Map<String, Process> victims = new TreeMap<>();
     private final Map<String, Process> successors = new TreeMap<>();
-    private final Map<String, Throttling> seen = new TreeMap<>();
+    private final Map<String, CpuThrottlingMeter> seen = new TreeMap<>();
     private final List<String> survivors = new ArrayList<>();
     private final long from;
     private long to;
@@ -35,10 +35,10 @@ final class SlowStartInjection implements Injection {
         nodes.forEach(node -> victims.put(node.name(), revival.victim(node)));
         nodes.forEach(node -> revival.signal(node, victims.getOrDefault(node.name(), NO_PROCESS), "-KILL"));
         nodes.stream().filter(node -> !revival.gone(node)).forEach(node -> survivors.add(node.name()));
-        nodes.forEach(node -> seen.put(node.name(), new Throttling(field, node)));
-        Limits.liftIfFails(field.cluster(), nodes, () -> {
+        nodes.forEach(node -> seen.put(node.name(), new CpuThrottlingMeter(field, node)));
+        ResourceLimitHealer.liftIfFails(field.cluster(), nodes, () -> {
             AllAtOnce.each(nodes, node -> field.cluster().resources().limitCores(node, slow.percent() / 100.0));
-            seen.values().forEach(Throttling::begins);
+            seen.values().forEach(CpuThrottlingMeter::begins);
             AllAtOnce.each(nodes, revival::startWhereNoneRuns);
         });
         this.from = field.clock().nanos();
@@ -46,27 +46,27 @@ final class SlowStartInjection implements Injection {
 
     @Override
     public void observe() {
-        seen.values().forEach(Throttling::ends);
+        seen.values().forEach(CpuThrottlingMeter::ends);
         to = field.clock().nanos();
     }
 
     @Override
     public void heal() {
-        Limits.lift(field.cluster(), nodes);
+        ResourceLimitHealer.lift(field.cluster(), nodes);
         revival.startWhereNoneRuns(nodes);
         nodes.forEach(node -> successors.put(node.name(), revival.victim(node)));
     }
 
     @Override
     public Evidence evidence() {
-        AllAtOnce.each(List.copyOf(seen.values()), Throttling::measureAfter);
+        AllAtOnce.each(List.copyOf(seen.values()), CpuThrottlingMeter::measureAfter);
         boolean proved = survivors.isEmpty();
         Map<String, Object> numbers = new TreeMap<>();
         List<String> parts = new ArrayList<>();
         for (Node node : nodes) {
             Process victim = victims.getOrDefault(node.name(), NO_PROCESS);
             Process successor = successors.getOrDefault(node.name(), NO_PROCESS);
-            Throttling throttling = seen.getOrDefault(node.name(), new Throttling(field, node));
+            CpuThrottlingMeter throttling = seen.getOrDefault(node.name(), new CpuThrottlingMeter(field, node));
             boolean restarted = successors.containsKey(node.name());
             proved &= restarted && !successor.equals(victim) && throttling.shows(slow.percent());
             Map<String, Object> own = new TreeMap<>(throttling.numbers());

@@ -103,10 +103,10 @@ public final class AttachedCluster implements Provider, Cluster, Resources, Mana
     @Override
     public Cluster provide(String run, int nodes, Ports ports) {
         system.containers.forEach(each -> system.network.addPeerPorts(each.node(), each.peerPorts()));
-        Map<String, List<String>> addresses = Attachment.addresses(system.containers);
+        Map<String, List<String>> addresses = AttachedContainer.addresses(system.containers);
         system.network.cover(addresses);
         system.network.resetBypasses();
-        for (Attachment each : system.containers) {
+        for (AttachedContainer each : system.containers) {
             List<String> clients = each.bypasses(
                     addresses.values().stream().flatMap(List::stream).toList());
             if (!clients.isEmpty()) {
@@ -124,7 +124,7 @@ public final class AttachedCluster implements Provider, Cluster, Resources, Mana
 
     @Override
     public List<Node> nodes() {
-        return system.containers.stream().map(Attachment::node).toList();
+        return system.containers.stream().map(AttachedContainer::node).toList();
     }
 
     @Override
@@ -144,7 +144,7 @@ public final class AttachedCluster implements Provider, Cluster, Resources, Mana
 
     @Override
     public Shell.Result signal(Node node, long pid, String signal) {
-        Attachment container = system.on(node);
+        AttachedContainer container = system.on(node);
         return switch (signal) {
             case "-STOP", "-CONT" -> node.shell().exec("kill", signal, Long.toString(pid));
             case "-KILL", "-9" -> container.keeper().kill(pid);
@@ -190,7 +190,7 @@ public final class AttachedCluster implements Provider, Cluster, Resources, Mana
     @Override
     public Map<String, String> environment() {
         Map<String, String> facts = new TreeMap<>();
-        for (Attachment each : system.containers) {
+        for (AttachedContainer each : system.containers) {
             facts.put("image." + each.member().name(), each.container().getDockerImageName());
             facts.put("image." + each.member().name() + ".id", each.info().getImageId());
         }

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 /** The programs in a test's containers. The application may connect to all of them. */
 public class AttachedSystem
         implements SystemUnderTest, Killable, Pausable, Stoppable, HasClock, KeepsLog, ServesOneApplication {
-    final List<Attachment> containers;
+    final List<AttachedContainer> containers;
     final ProxiedNetwork network;
     final KernelClock clock;
     final Topology topology;
@@ -52,12 +52,13 @@ public class AttachedSystem
      */
     private record Baseline(Set<String> ports, int epochSecond) {}
 
-    AttachedSystem(List<Attachment> containers, ContainerGroups groups, ProxiedNetwork network, KernelClock clock) {
+    AttachedSystem(
+            List<AttachedContainer> containers, ContainerGroups groups, ProxiedNetwork network, KernelClock clock) {
         this.containers = containers;
         this.network = network;
         this.clock = clock;
         List<Topology.Member> members =
-                containers.stream().map(Attachment::member).toList();
+                containers.stream().map(AttachedContainer::member).toList();
         this.topology = new Topology(members, groups.of(members), entry());
     }
 
@@ -65,7 +66,8 @@ public class AttachedSystem
     static final class WithLeader extends AttachedSystem implements HasLeader {
         private final ContainerGroups groups;
 
-        WithLeader(List<Attachment> containers, ContainerGroups groups, ProxiedNetwork network, KernelClock clock) {
+        WithLeader(
+                List<AttachedContainer> containers, ContainerGroups groups, ProxiedNetwork network, KernelClock clock) {
             super(containers, groups, network, clock);
             this.groups = groups;
         }
@@ -112,7 +114,7 @@ public class AttachedSystem
     /** Waits until these groups have a known leader, if the test can find it, and otherwise throws the reason. */
     public void requireLeaders(Cluster cluster, Predicate<Topology.Group> wanted) {}
 
-    Attachment on(Node node) {
+    AttachedContainer on(Node node) {
         return containers.stream()
                 .filter(each -> each.node().name().equals(node.name()))
                 .findFirst()
@@ -157,7 +159,7 @@ public class AttachedSystem
     /** The nodes that the application can connect to. */
     private List<String> entry() {
         return containers.stream()
-                .map(Attachment::node)
+                .map(AttachedContainer::node)
                 .filter(node -> node.clientPort().isPresent())
                 .map(Node::name)
                 .toList();

@@ -2,7 +2,7 @@ package dev.faultline.harness.junit.internal;
 
 import dev.faultline.harness.cluster.Topology.Group;
 import dev.faultline.harness.cluster.Topology.Member;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.option.Words;
 import java.time.Duration;
@@ -86,7 +86,7 @@ public final class ContainerGroups {
     String leader(String cluster) {
         FutureTask<@Nullable String> query = new FutureTask<>(Objects.requireNonNull(leaders.get(cluster)));
         List<String> members = Objects.requireNonNull(clusters.get(cluster)).members();
-        Daemons.create("leader-of-" + cluster, query).start();
+        DaemonThreads.create("leader-of-" + cluster, query).start();
         try {
             String leader = String.valueOf(query.get(LEADER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
             if (!members.contains(leader)) {

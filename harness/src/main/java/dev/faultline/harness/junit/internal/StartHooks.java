@@ -101,13 +101,13 @@ record StartHooks(
         require(Objects.toString(host.getPidMode(), "").isEmpty(), "it shares its processes with " + host.getPidMode());
         for (int port : ProxiedNetwork.TAKEN) {
             require(
-                    !Keeper.listOf(command.getExposedPorts()).contains(ExposedPort.tcp(port)),
+                    !ContainerInit.listOf(command.getExposedPorts()).contains(ExposedPort.tcp(port)),
                     "Faultline needs its port " + port + "; use another one");
         }
         DockerClient docker = container.getDockerClient();
-        List<Bind> binds = Keeper.listOf(host.getBinds());
-        binds.add(Keeper.mount(docker, images.get().node()));
-        Keeper.putBefore(
+        List<Bind> binds = ContainerInit.listOf(host.getBinds());
+        binds.add(ContainerInit.mount(docker, images.get().node()));
+        ContainerInit.putBefore(
                 command,
                 docker.inspectImageCmd(Objects.requireNonNull(command.getImage()))
                         .exec()
@@ -118,11 +118,11 @@ record StartHooks(
 
     /** The container object must not know these ports, or its default wait strategy would wait for them. */
     private void publishTools(CreateContainerCmd command, HostConfig host) {
-        List<ExposedPort> exposed = Keeper.listOf(command.getExposedPorts());
+        List<ExposedPort> exposed = ContainerInit.listOf(command.getExposedPorts());
         Ports bindings = Objects.requireNonNullElseGet(host.getPortBindings(), Ports::new);
         for (int port : ProxiedNetwork.TAKEN) {
             exposed.add(ExposedPort.tcp(port));
-            bindings.add(PortBinding.parse(Attachment.LOOPBACK + "::" + port));
+            bindings.add(PortBinding.parse(AttachedContainer.LOOPBACK + "::" + port));
         }
         command.withExposedPorts(exposed);
         host.withPortBindings(bindings);

@@ -2,7 +2,7 @@ package dev.faultline.harness.measure.breakdown;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.measure.history.ReplyCount;
 import dev.faultline.harness.store.LevelFigures;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param models returns the model that a level's reads satisfy or violate, or null if that was not checked
  */
 public record LevelComparison(
-        Set<String> reads, Set<String> answers, AskedLevels levels, Function<String, @Nullable String> models) {
+        Set<String> reads, Set<String> answers, RequestedLevels levels, Function<String, @Nullable String> models) {
     private static final long HIGHEST_NANOS = 3_600_000_000_000L;
 
     public LevelComparison {
@@ -33,8 +33,8 @@ public record LevelComparison(
     }
 
     private LevelFigures figures(History history, String level) {
-        Fared read = new Fared();
-        Fared mutated = new Fared();
+        LevelCounts read = new LevelCounts();
+        LevelCounts mutated = new LevelCounts();
         for (Operation operation : history.operations()) {
             if (level.equals(levels.of().apply(operation))) {
                 (reads.contains(operation.function()) ? read : mutated).add(operation);
@@ -49,12 +49,12 @@ public record LevelComparison(
                 read.replies.replies().ok() == 0 ? null : models.apply(level));
     }
 
-    private final class Fared {
+    private final class LevelCounts {
         private final ReplyCount replies = new ReplyCount();
         private final Histogram latency = new Histogram(HIGHEST_NANOS, 3);
 
         void add(Operation operation) {
-            replies.add(Reply.to(operation, answers));
+            replies.add(ReplyCategory.to(operation, answers));
             long took = operation.completedAt() - operation.invokedAt();
             if (operation.isOk() && operation.invokedAt() >= 0 && took >= 0) {
                 latency.recordValue(Math.min(took, HIGHEST_NANOS));

@@ -3,7 +3,7 @@ package dev.faultline.harness.measure.history;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.measure.internal.ClosingRanks;
+import dev.faultline.harness.measure.internal.ClosingLoadRange;
 import dev.faultline.harness.store.FaultFigures.Replies;
 import dev.faultline.harness.store.internal.LoadRecord.Wait;
 import dev.faultline.harness.store.internal.UnknownNode;
@@ -24,7 +24,7 @@ public final class CallTable {
     /** Completion of a call that was open when the recording ended. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    private static final Reply[] REPLIES = Reply.values();
+    private static final ReplyCategory[] REPLIES = ReplyCategory.values();
 
     private final List<Operation> operations;
     private final long slowAfter;
@@ -43,7 +43,7 @@ public final class CallTable {
     /** For each node, the invocation time of the last mutation that it served. */
     private final Map<Integer, Long> lastServed = new HashMap<>();
 
-    private Spans spans = new Spans(0, this::invokedAt, this::completedAt);
+    private IntervalIndex spans = new IntervalIndex(0, this::invokedAt, this::completedAt);
     private List<Wait> gaps = List.of();
     private int size;
     private int loadSize;
@@ -78,7 +78,7 @@ public final class CallTable {
         return of(history, history.operations(), reads, answers, slowAfter, limit);
     }
 
-    /** @param operations those of the history, or their {@link Arrivals} */
+    /** @param operations those of the history, or their {@link OpenLoopArrivals} */
     public static CallTable of(
             History history,
             List<Operation> operations,
@@ -87,7 +87,7 @@ public final class CallTable {
             long slowAfter,
             long limit) {
         boolean readsOnly = operations.stream().allMatch(o -> reads.contains(o.function()));
-        int closing = ClosingRanks.of(history).from();
+        int closing = ClosingLoadRange.of(history).from();
         int loadRanks = closing >= 0 ? closing : recoveryRank(history);
         CallTable table = new CallTable(operations, slowAfter);
         for (int place = 0; place < operations.size(); place++) {
@@ -97,10 +97,10 @@ public final class CallTable {
                 table.place[table.size] = place;
                 boolean mutation = readsOnly || !reads.contains(operation.function());
                 String node = operation.node() == null ? "" : operation.node();
-                table.add(operation, node, mutation, load, Reply.to(operation, answers));
+                table.add(operation, node, mutation, load, ReplyCategory.to(operation, answers));
             }
         }
-        table.spans = new Spans(table.size, table::invokedAt, table::completedAt);
+        table.spans = new IntervalIndex(table.size, table::invokedAt, table::completedAt);
         return table;
     }
 
@@ -142,7 +142,7 @@ public final class CallTable {
         return -1;
     }
 
-    private void add(Operation operation, String nodeName, boolean mutation, boolean load, Reply answer) {
+    private void add(Operation operation, String nodeName, boolean mutation, boolean load, ReplyCategory answer) {
         process[size] = operation.process().name() instanceof Long number ? number : 0;
         loadSize = load ? size + 1 : loadSize;
         invokedAt[size] = operation.invokedAt();
@@ -228,7 +228,7 @@ public final class CallTable {
         return node[call];
     }
 
-    public Reply reply(int call) {
+    public ReplyCategory reply(int call) {
         return REPLIES[reply[call]];
     }
 
@@ -237,7 +237,7 @@ public final class CallTable {
     }
 
     public boolean acknowledges(int call) {
-        return mutates[call] && reply(call) == Reply.OK;
+        return mutates[call] && reply(call) == ReplyCategory.OK;
     }
 
     /** When the last mutation of the load ended: after that only final operations come, and silence means nothing. */
@@ -267,9 +267,9 @@ public final class CallTable {
         long[] counts = new long[REPLIES.length];
         calls.forEach(call -> counts[reply[call]]++);
         return new Replies(
-                counts[Reply.OK.ordinal()],
-                counts[Reply.ANSWERED.ordinal()],
-                counts[Reply.REFUSED.ordinal()],
-                counts[Reply.UNKNOWN.ordinal()]);
+                counts[ReplyCategory.OK.ordinal()],
+                counts[ReplyCategory.ANSWERED.ordinal()],
+                counts[ReplyCategory.REFUSED.ordinal()],
+                counts[ReplyCategory.UNKNOWN.ordinal()]);
     }
 }

@@ -27,7 +27,7 @@ public final class LostWrites {
     private static final Set<String> WRITES = Set.of("write", "cas");
 
     private final Map<@Nullable Object, Register> registers = new HashMap<>();
-    private final ByTime<Write> acknowledged;
+    private final TimeIndex<Write> acknowledged;
     private final boolean linearizable;
     private final boolean ofRegisters;
 
@@ -48,7 +48,7 @@ public final class LostWrites {
             NavigableMap<Long, Integer> newest = newest(register);
             register.acknowledged.forEach(write -> writes.add(new Write(write, newest)));
         }
-        this.acknowledged = ByTime.of(writes, write -> write.operation().completedAt());
+        this.acknowledged = TimeIndex.of(writes, write -> write.operation().completedAt());
     }
 
     /**

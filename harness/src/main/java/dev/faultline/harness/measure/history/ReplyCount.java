@@ -4,17 +4,17 @@ import dev.faultline.harness.store.FaultFigures.Replies;
 
 /** Counts how operations ended. */
 public final class ReplyCount {
-    private final long[] counts = new long[Reply.values().length];
+    private final long[] counts = new long[ReplyCategory.values().length];
 
-    public void add(Reply reply) {
+    public void add(ReplyCategory reply) {
         counts[reply.ordinal()]++;
     }
 
     public Replies replies() {
         return new Replies(
-                counts[Reply.OK.ordinal()],
-                counts[Reply.ANSWERED.ordinal()],
-                counts[Reply.REFUSED.ordinal()],
-                counts[Reply.UNKNOWN.ordinal()]);
+                counts[ReplyCategory.OK.ordinal()],
+                counts[ReplyCategory.ANSWERED.ordinal()],
+                counts[ReplyCategory.REFUSED.ordinal()],
+                counts[ReplyCategory.UNKNOWN.ordinal()]);
     }
 }

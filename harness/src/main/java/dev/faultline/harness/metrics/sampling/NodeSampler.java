@@ -29,7 +29,7 @@ public final class NodeSampler implements Runnable {
     private final SystemUnderTest system;
     private final JsonLines out;
     private final long origin;
-    private @Nullable Reading last;
+    private @Nullable ResourceSample last;
 
     public NodeSampler(Node node, SystemUnderTest system, JsonLines out, long origin) {
         this.node = node;
@@ -44,7 +44,7 @@ public final class NodeSampler implements Runnable {
         Shell.Result result =
                 node.shell().exec(TIMEOUT, List.of("sh", "-c", SampleScript.of(SAMPLES, process), "sampling the node"));
         List<NodeSample> samples = new ArrayList<>();
-        for (Reading reading : SampleScript.parse(result.out(), process)) {
+        for (ResourceSample reading : SampleScript.parse(result.out(), process)) {
             samples.add(new NodeSample(reading.nanos() - origin, node.name(), reading.since(last)));
             last = reading;
         }

@@ -51,8 +51,8 @@ final class SampleScript {
     }
 
     /** Parses the script's output. A truncated reading keeps the values that arrived. */
-    static List<Reading> parse(String printed, long process) {
-        List<Reading> readings = new ArrayList<>();
+    static List<ResourceSample> parse(String printed, long process) {
+        List<ResourceSample> readings = new ArrayList<>();
         Map<String, String> files = new LinkedHashMap<>();
         StringBuilder content = new StringBuilder();
         String file = "";
@@ -68,7 +68,7 @@ final class SampleScript {
             }
             if (clock) {
                 if (nanos >= 0) {
-                    readings.add(Reading.of(nanos, process, files));
+                    readings.add(ResourceSample.of(nanos, process, files));
                 }
                 nanos = nanos(line);
                 files.clear();

@@ -20,7 +20,7 @@ public interface SystemTraffic {
     /** A count that began when this object was created. */
     interface Watch {
         /** The packets that have passed the fault by. It must be called while the fault is active. */
-        List<Detours.Finding> findings();
+        List<IndirectRoutes.Finding> findings();
     }
 
     static Optional<SystemTraffic> of(Network network) {

@@ -3,7 +3,7 @@ package dev.faultline.harness.objective.figure;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.MetricsRecord;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +14,11 @@ public final class RunFigures {
     public static final String NOT_STORED = "an older version measured this run; analyze it again";
 
     private final MetricsRecord metrics;
-    private final Map<String, Episode> episodes = new HashMap<>();
+    private final Map<String, FaultEpisode> episodes = new HashMap<>();
 
     public RunFigures(MetricsRecord metrics, List<Window> faults) {
         this.metrics = metrics;
-        Episode.of(faults).forEach(episode -> episodes.put(episode.name(), episode));
+        FaultEpisode.of(faults).forEach(episode -> episodes.put(episode.name(), episode));
     }
 
     public MetricsRecord metrics() {
@@ -40,13 +40,13 @@ public final class RunFigures {
     }
 
     private boolean proved(FaultFigures fault) {
-        Episode episode = episodes.get(fault.fault());
+        FaultEpisode episode = episodes.get(fault.fault());
         return episode != null && episode.proved();
     }
 
     /** {@code F3 (kill n2)}. */
     String name(FaultFigures fault) {
-        Episode episode = episodes.get(fault.fault());
+        FaultEpisode episode = episodes.get(fault.fault());
         return episode == null ? fault.fault() : episode.title();
     }
 }

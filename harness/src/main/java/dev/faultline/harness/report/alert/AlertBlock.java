@@ -3,8 +3,8 @@ package dev.faultline.harness.report.alert;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.Table;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertFigures.OfFault;
 import dev.faultline.harness.store.internal.AlertFigures.Raised;
@@ -90,7 +90,7 @@ public record AlertBlock(AlertFigures figures) {
 
     private static void more(Html html, int count) {
         if (count > ROWS_MAX) {
-            Prose.note(html, "The other " + Figures.count(count - ROWS_MAX) + " are in alerts.json.");
+            VerdictProse.note(html, "The other " + Figures.count(count - ROWS_MAX) + " are in alerts.json.");
         }
     }
 }

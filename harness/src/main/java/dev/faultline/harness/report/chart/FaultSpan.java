@@ -2,7 +2,7 @@ package dev.faultline.harness.report.chart;
 
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
-import dev.faultline.harness.store.internal.Refusals;
+import dev.faultline.harness.store.internal.RefusedEvictions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,7 +32,7 @@ public record FaultSpan(FaultsRecord.Window fault, String id, long from, long to
 
     /** Whether it is proved, and was not refused. */
     public boolean tookEffect() {
-        return proved() && !Refusals.isWhole(fault);
+        return proved() && !RefusedEvictions.isWhole(fault);
     }
 
     public String proofLabel() {

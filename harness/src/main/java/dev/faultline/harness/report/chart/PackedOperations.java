@@ -1,6 +1,6 @@
 package dev.faultline.harness.report.chart;
 
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.Calls;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tick the unit of the times in the columns, in seconds
  * @param reads whether each function is read-only
- * @param replies the name of each {@link Reply}
+ * @param replies the name of each {@link ReplyCategory}
  * @param chunks null for one that did not fit
  */
 record PackedOperations(
@@ -92,7 +92,7 @@ record PackedOperations(
     private static String columns(RunData run, Set<Long> wrong, long tickNanos) {
         Calls calls = run.calls();
         int[] rows = calls.nodes().stream().mapToInt(run.nodes()::indexOf).toArray();
-        IntFunction<Reply> replies = run.replies();
+        IntFunction<ReplyCategory> replies = run.replies();
         IntPredicate local = run.servedLocally();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         writeColumn(out, calls, true, calls::index);

@@ -6,8 +6,8 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.CitedRequest;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.RunReader;
-import dev.faultline.harness.report.story.SequenceDiagram;
-import dev.faultline.harness.report.violation.Why;
+import dev.faultline.harness.report.trace.SequenceDiagram;
+import dev.faultline.harness.report.violation.ViolationView;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.internal.ReplyLog;
 import java.io.ByteArrayInputStream;
@@ -35,10 +35,11 @@ public final class ViewerData {
     private ViewerData() {}
 
     /** Returns JSON that is safe inside a script element. */
-    public static String of(RunData run, Why why) {
+    public static String of(RunData run, ViolationView why) {
         // A final check can find its violation after the history has ended.
-        long end =
-                why.markers().stream().mapToLong(Why.Marker::at).reduce(Math.max(1_000_000_000, run.end()), Math::max);
+        long end = why.markers().stream()
+                .mapToLong(ViolationView.Marker::at)
+                .reduce(Math.max(1_000_000_000, run.end()), Math::max);
         double loadSeconds = run.load().extend(run.test()).timeLimitSeconds();
         StoryRecord trace = run.story();
         Map<String, @Nullable Object> data = new LinkedHashMap<>();

@@ -3,7 +3,7 @@ package dev.faultline.harness.report.fault;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.KeyValues;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.BackupFigures;
 import dev.faultline.harness.store.internal.ServiceNames;
 
@@ -22,7 +22,7 @@ public record BackupBlock(BackupFigures backup, ServiceNames names) {
                 .add("RPO", loss == null ? Figures.DASH : Figures.duration(loss.rpo()))
                 .add("restore time", time == null ? Figures.DASH : Figures.duration(time))
                 .draw(html);
-        Prose.note(
+        VerdictProse.note(
                 html,
                 "The lag and the RPO (recovery point objective) are measured from the first acknowledged write that the"
                         + " backup lacks: the lag to the start of the backup, and the RPO to the last acknowledged write."

@@ -2,8 +2,8 @@ package dev.faultline.harness.report.fault;
 
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
-import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.Table;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.BalancingFigures;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
@@ -25,14 +25,14 @@ public record BalancingBlock(List<BalancingFigures> groups, ServiceNames names) 
                                     Figures.count(replica.requests()),
                                     Figures.count(replica.healthChecks()))));
             if (group.scaledOut()) {
-                Prose.note(html, "Requests to replicas that a fault added are not counted.");
+                VerdictProse.note(html, "Requests to replicas that a fault added are not counted.");
             }
             if (!group.outages().isEmpty()) {
                 Table.stackable(html, "fault", "#requests while down", "#traffic went on for", "#share back after")
                         .fill(group.outages().stream().map(this::row));
             }
         }
-        Prose.note(html, "Times are accurate to 0.1 s. A dash means that a figure could not be measured.");
+        VerdictProse.note(html, "Times are accurate to 0.1 s. A dash means that a figure could not be measured.");
         html.close();
     }
 

@@ -2,7 +2,7 @@ package dev.faultline.harness.report.fault;
 
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ record DatagramMatrix(FaultsRecord.Window fault, Map<?, ?> datagrams, RunData ru
             if (whole == null) {
                 matrix(html, phase, "Probe packets received / sent " + phase + " the fault", nodes);
             } else {
-                Prose.note(html, whole);
+                VerdictProse.note(html, whole);
             }
         }
     }

@@ -3,8 +3,8 @@ package dev.faultline.harness.report.fault;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.Table;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.ElectionFigures;
 import dev.faultline.harness.store.ElectionFigures.OfFault;
@@ -39,7 +39,7 @@ final class ElectionTable {
             return;
         }
         if (elections.faults().stream().allMatch(fault -> fault.hit() == null)) {
-            Prose.note(
+            VerdictProse.note(
                     html,
                     "False suspicions (a node suspected another although no fault separated them): "
                             + Figures.ratio(elections.falseSuspicions(), elections.suspicions()) + ".");
@@ -50,7 +50,7 @@ final class ElectionTable {
         List<OfFault> faults = elections.faults();
         faults.subList(0, Math.min(FAULTS_MAX, faults.size())).forEach(fault -> row(table, fault));
         table.close();
-        Prose.note(
+        VerdictProse.note(
                 html,
                 "Suspected after: the time from the fault taking effect until a node suspected that the leader had failed. Elected after: the time from then until another node became leader. First write and availability are the same as in the table above. A suspicion is false if a node suspected another node although no fault separated them. False suspicions, out of all suspicions: "
                         + Figures.ratio(elections.falseSuspicions(), elections.suspicions()) + " in the whole run."

@@ -4,7 +4,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultsRecord;
@@ -48,12 +48,12 @@ public record FaultCards(RunData run, List<FaultSpan> faults) {
         ProofMeasurements measurements = new ProofMeasurements(run);
         shown.forEach(span -> card(html, span, measurements));
         if (faults.size() > FAULTS_MAX) {
-            Prose.note(
+            VerdictProse.note(
                     html,
                     "Showing " + Figures.ratio(shown.size(), faults.size())
                             + " faults; the others are in faults.json.");
         }
-        new SegmentTable(faults, run.names()).draw(html);
+        new FaultOverlapTable(faults, run.names()).draw(html);
 
         new CrashPointTable(run).draw(html);
         html.close();

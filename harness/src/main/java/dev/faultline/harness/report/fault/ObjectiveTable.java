@@ -2,9 +2,9 @@ package dev.faultline.harness.report.fault;
 
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.Table;
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.MetricsRecord.Outcome;
 import java.util.List;
@@ -17,13 +17,13 @@ public record ObjectiveTable(RunData run) {
     public void draw(Html html) {
         List<Outcome> objectives = run.metrics().objectives();
         if (objectives.isEmpty()) {
-            Prose.note(html, "No objectives were set for this run.");
+            VerdictProse.note(html, "No objectives were set for this run.");
             return;
         }
         html.leaf("h3", "Objectives");
         Table table = Table.stackable(html, "objective", "#measured", "explanation", "verdict");
         for (Outcome objective : objectives.subList(0, Math.min(ROWS_MAX, objectives.size()))) {
-            VerdictSign sign = VerdictSign.of(objective.verdict());
+            VerdictBadge sign = VerdictBadge.of(objective.verdict());
             table.row()
                     .title(Shown.value(objective.objective()))
                     .cell(measured(objective))
@@ -41,7 +41,7 @@ public record ObjectiveTable(RunData run) {
         }
         html.leaf("dt", "Objectives").open("dd");
         for (Outcome objective : objectives.subList(0, Math.min(ROWS_MAX, objectives.size()))) {
-            VerdictSign sign = VerdictSign.of(objective.verdict());
+            VerdictBadge sign = VerdictBadge.of(objective.verdict());
             html.open("div")
                     .leaf("span", sign.glyph() + " " + Shown.value(objective.objective()), "class", sign.cssClass())
                     .text(": " + measured(objective))
@@ -54,7 +54,7 @@ public record ObjectiveTable(RunData run) {
         return objective.measured().isEmpty() ? "not measured" : Shown.value(objective.measured());
     }
 
-    private static String word(VerdictSign sign) {
+    private static String word(VerdictBadge sign) {
         return switch (sign) {
             case VALID -> "met";
             case INVALID -> "missed";

@@ -4,15 +4,15 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.Table;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Failover;
 import dev.faultline.harness.store.FaultFigures.Loss;
 import dev.faultline.harness.store.FaultFigures.Recovered;
 import dev.faultline.harness.store.FaultsRecord;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class RecoveryBlock {
 
     private final RunData run;
     private final List<FaultSpan> faults;
-    private final List<Episode> episodes;
+    private final List<FaultEpisode> episodes;
 
     /** Whether the system may have leaders. Leadership is not monitored in a leaderless system. */
     private final boolean led;
@@ -51,7 +51,7 @@ public final class RecoveryBlock {
     public RecoveryBlock(RunData run, List<FaultSpan> faults) {
         this.run = run;
         this.faults = faults;
-        this.episodes = Episode.of(faults.stream().map(FaultSpan::fault).toList());
+        this.episodes = FaultEpisode.of(faults.stream().map(FaultSpan::fault).toList());
         List<FaultFigures> measured = run.metrics().recovery();
         this.led = measured.isEmpty() || measured.stream().anyMatch(fault -> fault.failover() != null);
     }
@@ -65,9 +65,9 @@ public final class RecoveryBlock {
             html.leaf("h3", "Impact of each fault");
             table(html);
             new ElectionTable(run).draw(html);
-            new SidesTable(run, faults).draw(html);
+            new PartitionSidesTable(run, faults).draw(html);
         }
-        new LevelTable(run).draw(html);
+        new ConsistencyLevelTable(run).draw(html);
         html.close();
     }
 
@@ -99,7 +99,7 @@ public final class RecoveryBlock {
         List<String> columns =
                 COLUMNS.stream().filter(column -> led || !column.equals(LEADER)).toList();
         Table table = new Table(html, "stackable", columns);
-        for (Episode episode : shown()) {
+        for (FaultEpisode episode : shown()) {
             String names =
                     episode.faults().stream().map(FaultsRecord.Window::name).collect(Collectors.joining(" "));
             table.row("data-faults", names).title(Shown.cut(episode.label() + " " + episode.summary(), 100));
@@ -114,7 +114,7 @@ public final class RecoveryBlock {
     }
 
     /** Selects the first episodes, and later ones with the most lost writes or the longest outages. */
-    private List<Episode> shown() {
+    private List<FaultEpisode> shown() {
         Comparator<FaultFigures> harm = Comparator.<FaultFigures>comparingLong(
                         figures -> figures.loss() == null ? 0 : figures.loss().lost())
                 .thenComparingLong(FaultFigures::outage);
@@ -184,17 +184,17 @@ public final class RecoveryBlock {
 
     private void terms(Html html) {
         if (episodes.size() > FAULTS_MAX) {
-            Prose.note(
+            VerdictProse.note(
                     html,
                     "Showing " + Figures.ratio(shown().size(), episodes.size())
                             + " rows: the first ones, and those with the most lost writes or the longest outage.");
         }
-        if (episodes.stream().anyMatch(Episode::overlaps)) {
-            Prose.note(
+        if (episodes.stream().anyMatch(FaultEpisode::overlaps)) {
+            VerdictProse.note(
                     html,
                     "Overlapping faults share one row, from the first injection to the last heal. The times to a new leader, a first write and recovery are the longest after any of these faults.");
         }
-        Prose.note(
+        VerdictProse.note(
                 html,
                 "Each duration in the table counts from the moment when the fault took effect. Measuring stops at the next fault, or when the clients stop sending operations. "
                         + (run.names().groups().isEmpty()

@@ -3,8 +3,8 @@ package dev.faultline.harness.report.fault;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.Table;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.ShardFigures;
 import dev.faultline.harness.store.ShardFigures.Rebalancing;
 import dev.faultline.harness.store.ShardFigures.Shard;
@@ -21,13 +21,13 @@ public record ShardBlock(ShardFigures figures) {
         html.open("section", "id", "shards").leaf("h2", "Shards");
         Table.stackable(html, "transactions", "#longest wait", "#sum of all waits", "#still waiting at the end")
                 .fill(Stream.of(row("in doubt", figures.inDoubt()), row("blocked on a lock", figures.blocked())));
-        Prose.note(html, "Nodes are sampled four times a second, so shorter waits count as 0.");
+        VerdictProse.note(html, "Nodes are sampled four times a second, so shorter waits count as 0.");
         if (!figures.shards().isEmpty()) {
             long all = figures.shards().stream().mapToLong(Shard::operations).sum();
             html.leaf("h3", "Load and availability", "class", "gap-t");
             Table.stackable(html, "shard", "#operations", "#share", "#hottest key", "#availability")
                     .fill(figures.shards().stream().limit(ROWS_MAX).map(shard -> row(shard, all)));
-            Prose.note(
+            VerdictProse.note(
                     html,
                     "An operation counts toward every shard whose keys it names, also if it fails because of another."
                             + leftOut(figures.shards()));
@@ -36,7 +36,7 @@ public record ShardBlock(ShardFigures figures) {
             html.leaf("h3", "Keys moved", "class", "gap-t");
             Table.stackable(html, "change of groups", "#from", "#keys", "#moves", "#minimum")
                     .fill(figures.rebalancings().stream().limit(ROWS_MAX).map(ShardBlock::row));
-            Prose.note(
+            VerdictProse.note(
                     html,
                     "Each row lasts until the next change of groups. The minimum is the number of moves that gives each"
                             + " group as many keys as it had by then." + leftOut(figures.rebalancings()));

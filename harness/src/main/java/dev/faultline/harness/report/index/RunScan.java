@@ -2,7 +2,7 @@ package dev.faultline.harness.report.index;
 
 import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
@@ -42,13 +42,13 @@ public final class RunScan {
 
     private final Path results;
     private final Instant now;
-    private final SeenRuns memory;
+    private final RunCache memory;
 
     public RunScan(Path results, Instant now) {
-        this(results, now, new SeenRuns());
+        this(results, now, new RunCache());
     }
 
-    public RunScan(Path results, Instant now, SeenRuns memory) {
+    public RunScan(Path results, Instant now, RunCache memory) {
         this.memory = memory;
         this.results = results;
         this.now = now;
@@ -147,7 +147,7 @@ public final class RunScan {
         RunState state;
         String sentence;
         if (verdict != null) {
-            state = RunState.of(VerdictSign.of(verdict.verdict()));
+            state = RunState.of(VerdictBadge.of(verdict.verdict()));
             sentence = String.valueOf(verdict.sentence());
         } else if (written(folder)) {
             state = RunState.RUNNING;
@@ -178,7 +178,7 @@ public final class RunScan {
     private IndexedRun hunt(RunFolder folder) throws IOException {
         Path file = folder.path().resolve("hunt.json");
         Hunt hunt = read(file, Hunt.class);
-        RunState state = RunState.of(VerdictSign.of(hunt.verdict()));
+        RunState state = RunState.of(VerdictBadge.of(hunt.verdict()));
         if (state == RunState.UNKNOWN
                 && Files.exists(folder.path().resolve("unfinished"))
                 && (isRecent(file) || written(folder))) {

@@ -1,6 +1,6 @@
 package dev.faultline.harness.report.index;
 
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
 
 /** A run's state in the index: its verdict, or why it has none. */
 enum RunState {
@@ -23,7 +23,7 @@ enum RunState {
         this.cssClass = cssClass;
     }
 
-    static RunState of(VerdictSign sign) {
+    static RunState of(VerdictBadge sign) {
         return switch (sign) {
             case VALID -> VALID;
             case INVALID -> INVALID;

@@ -3,10 +3,10 @@ package dev.faultline.harness.report.index;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.store.internal.SingleTestHistory;
+import dev.faultline.harness.store.internal.SingleTestHistory.Session;
 import dev.faultline.harness.store.internal.TestHistory;
 import dev.faultline.harness.store.internal.TestResult;
-import dev.faultline.harness.store.internal.TestTrack;
-import dev.faultline.harness.store.internal.TestTrack.Session;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ final class TestGrid {
     private static final int PROBLEMS_MAX = 4;
     private static final int TEXT_CHARS = 400;
 
-    private final List<TestTrack> tracks;
+    private final List<SingleTestHistory> tracks;
     private final Map<String, String> links = new HashMap<>();
     private final boolean byDay;
     private final List<Column> columns;
@@ -44,7 +44,8 @@ final class TestGrid {
         columns = all.subList(Math.max(0, all.size() - COLUMNS_MAX), all.size());
         tracks = history.tracks().stream()
                 .filter(track -> columns.contains(new Column(track.last().day(), 0)))
-                .sorted(Comparator.comparing((TestTrack track) -> track.last().failed())
+                .sorted(Comparator.comparing(
+                                (SingleTestHistory track) -> track.last().failed())
                         .thenComparing(track -> track.sessions().stream().anyMatch(Session::failed))
                         .thenComparing(track -> track.last().began())
                         .reversed())
@@ -59,7 +60,7 @@ final class TestGrid {
                 .toList();
     }
 
-    private static Map<Column, List<Session>> cells(TestTrack track, boolean byDay) {
+    private static Map<Column, List<Session>> cells(SingleTestHistory track, boolean byDay) {
         Map<Column, List<Session>> cells = new HashMap<>();
         Map<String, Integer> turns = new HashMap<>();
         for (Session session : track.sessions()) {
@@ -85,11 +86,11 @@ final class TestGrid {
         columns.forEach(
                 column -> html.leaf("span", column.day().substring(column.day().length() - 2), "class", "c"));
         html.close();
-        Trend.METRICS.forEach(metric -> html.leaf("p", metric.word()));
+        TrendPlot.METRICS.forEach(metric -> html.leaf("p", metric.word()));
         html.close();
         tracks.stream().limit(OPEN_ROWS_MAX).forEach(track -> row(html, track));
         if (tracks.size() > OPEN_ROWS_MAX) {
-            List<TestTrack> more = tracks.subList(OPEN_ROWS_MAX, Math.min(ROWS_MAX, tracks.size()));
+            List<SingleTestHistory> more = tracks.subList(OPEN_ROWS_MAX, Math.min(ROWS_MAX, tracks.size()));
             html.open("details").leaf("summary", "The next " + totals(more));
             more.forEach(track -> row(html, track));
             html.close();
@@ -97,13 +98,13 @@ final class TestGrid {
         html.close();
     }
 
-    private static String totals(List<TestTrack> tracks) {
+    private static String totals(List<SingleTestHistory> tracks) {
         long failing = tracks.stream().filter(track -> track.last().failed()).count();
         return Figures.count(tracks.size(), "test", "tests") + ", of which "
                 + (failing == 0 ? "none" : Figures.count(failing)) + " failed last time";
     }
 
-    private void row(Html html, TestTrack track) {
+    private void row(Html html, SingleTestHistory track) {
         html.open("article", "class", "strip").open("div").leaf("h3", Shown.cut(track.test(), TEXT_CHARS));
         Map<Column, List<Session>> byColumn = cells(track, byDay);
         List<List<Session>> cells = columns.stream()
@@ -117,7 +118,7 @@ final class TestGrid {
                 track.sessions().stream().anyMatch(Session::failed) ? track.tally() : "no failures",
                 "class",
                 track.last().failed() ? "bad" : "q");
-        List<TestTrack.Problem> problems =
+        List<SingleTestHistory.Problem> problems =
                 track.problems().limit(PROBLEMS_MAX + 1).toList();
         problems.stream()
                 .limit(PROBLEMS_MAX)
@@ -131,7 +132,7 @@ final class TestGrid {
         html.close().open("div", "class", "cells");
         cells.forEach(sessions -> cell(html, sessions));
         html.close();
-        Trend.METRICS.forEach(metric -> Trend.draw(html, metric, cells));
+        TrendPlot.METRICS.forEach(metric -> TrendPlot.draw(html, metric, cells));
         html.close();
     }
 
@@ -161,7 +162,7 @@ final class TestGrid {
                 .flatMap(result -> Stream.ofNullable(result.first()))
                 .reduce((older, newer) -> newer);
         String title = Shown.cut(
-                sessions.get(0).day() + ": " + TestTrack.tally(sessions)
+                sessions.get(0).day() + ": " + SingleTestHistory.tally(sessions)
                         + example.map(run -> " · seed " + run.seed()).orElse("")
                         + failures.stream()
                                 .flatMap(result -> result.symptoms().stream())

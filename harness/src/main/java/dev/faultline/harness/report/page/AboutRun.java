@@ -3,15 +3,15 @@ package dev.faultline.harness.report.page;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.fault.LevelTable;
+import dev.faultline.harness.report.fault.ConsistencyLevelTable;
 import dev.faultline.harness.report.fault.ObjectiveTable;
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.Refusals;
+import dev.faultline.harness.store.internal.RefusedEvictions;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -19,15 +19,15 @@ import java.util.stream.Collectors;
 /** The facts about a run, beside the commands that repeat it. */
 record AboutRun(RunData run) {
     private String exitCode() {
-        VerdictSign sign = VerdictSign.of(run.verdict().verdict());
+        VerdictBadge sign = VerdictBadge.of(run.verdict().verdict());
         String expected = run.test().expect();
         if (expected == null) {
             return "exit code " + sign.exitCode();
         }
-        if (VerdictSign.of(expected) == sign) {
+        if (VerdictBadge.of(expected) == sign) {
             return "as expected; exit code 0";
         }
-        int exit = sign == VerdictSign.UNKNOWN ? sign.exitCode() : VerdictSign.INVALID.exitCode();
+        int exit = sign == VerdictBadge.UNKNOWN ? sign.exitCode() : VerdictBadge.INVALID.exitCode();
         return "the expected verdict was " + expected.toUpperCase(Locale.ROOT) + "; exit code " + exit;
     }
 
@@ -69,7 +69,7 @@ record AboutRun(RunData run) {
         duration(html);
         faults(html);
         recovered(html);
-        new LevelTable(run).facts(html);
+        new ConsistencyLevelTable(run).facts(html);
         new ObjectiveTable(run).facts(html);
         fact(html, "Checked", checked(), "");
         fact(html, "Faultline", test.faultline(), "");
@@ -130,8 +130,9 @@ record AboutRun(RunData run) {
         } else {
             TreeSet<String> kinds = new TreeSet<>();
             run.faults().faults().forEach(f -> kinds.add(f.kind()));
-            long refused =
-                    run.faults().faults().stream().filter(Refusals::isWhole).count();
+            long refused = run.faults().faults().stream()
+                    .filter(RefusedEvictions::isWhole)
+                    .count();
             boolean all = run.proved() == planned && refused == 0;
             html.text(Shown.cut(String.join(", ", kinds), 80) + ": ");
             html.leaf(

@@ -4,8 +4,8 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.parts.Prose;
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.ClaimRecord.State;
@@ -65,7 +65,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
             mark(html.open("a", link.toArray(String[]::new)), claim)
                     .leaf("em", claim.state().words());
             html.open("span")
-                    .leaf("b", Prose.sentence(claim.statement() + (claim.state() == State.SHOWN ? "" : "?")))
+                    .leaf("b", VerdictProse.sentence(claim.statement() + (claim.state() == State.SHOWN ? "" : "?")))
                     .text(" ")
                     .leaf("span", reasons(claim) + seenToFail(claim), "class", "q")
                     .close();
@@ -148,7 +148,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
             case VIOLATED, NOT_SHOWN -> claim.problems().stream().limit(run.invalid() ? Long.MAX_VALUE : 1);
             case NOT_CHECKED -> claim.notChecked().stream().limit(1);
         };
-        String text = reasons.map(Prose::sentence).collect(Collectors.joining(" "));
+        String text = reasons.map(VerdictProse::sentence).collect(Collectors.joining(" "));
         return Shown.cut(text, 600 * (1 + claim.seenToFail().size()));
     }
 
@@ -173,7 +173,7 @@ record ClaimBlock(RunData run, List<FaultSpan> faults) {
     private static Html mark(Html html, ClaimRecord claim) {
         String glyph = claim.state() == State.NOT_CHECKED
                 ? Figures.DASH
-                : VerdictSign.of(style(claim)).glyph();
+                : VerdictBadge.of(style(claim)).glyph();
         return html.leaf("i", glyph, "class", "claim-mark", "aria-hidden", "true");
     }
 }

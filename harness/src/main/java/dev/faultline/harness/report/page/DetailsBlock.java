@@ -5,8 +5,8 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.KeyValues;
-import dev.faultline.harness.report.parts.Prose;
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.Calls;
 import dev.faultline.harness.report.stored.RunData;
@@ -92,7 +92,7 @@ record DetailsBlock(RunData run) {
         }
         html.close().close().close();
         if (shown < keys) {
-            Prose.note(html, "Showing " + Figures.ratio(shown, keys) + " keys.");
+            VerdictProse.note(html, "Showing " + Figures.ratio(shown, keys) + " keys.");
         }
         html.close().close();
     }
@@ -179,9 +179,9 @@ record DetailsBlock(RunData run) {
                 Figures.count(run.verdict().findings().size(), "finding", "findings") + ", overall verdict "
                         + run.verdict().verdict().toUpperCase(Locale.ROOT));
         for (VerdictRecord.Found found : run.verdict().findings()) {
-            VerdictSign sign = VerdictSign.of(found.verdict());
+            VerdictBadge sign = VerdictBadge.of(found.verdict());
             // If the run is not valid, a passing checker must not look like an overall pass.
-            boolean passes = sign == VerdictSign.VALID && !run.valid();
+            boolean passes = sign == VerdictBadge.VALID && !run.valid();
             html.open("h3")
                     .leaf(
                             "span",

@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.KeyValues;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.Calls;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,7 +55,7 @@ final class ErrorCounts {
                                 + Figures.count(e.getValue()[Outcome.INFO.ordinal()]) + " info"));
         values.draw(html);
         if (kinds() > ROWS_MAX) {
-            Prose.note(html, "Showing the most frequent " + Figures.ratio(ROWS_MAX, kinds()) + " kinds.");
+            VerdictProse.note(html, "Showing the most frequent " + Figures.ratio(ROWS_MAX, kinds()) + " kinds.");
         }
     }
 

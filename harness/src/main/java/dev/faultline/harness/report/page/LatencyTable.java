@@ -2,8 +2,8 @@ package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
-import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.Table;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.MetricsRecord;
 import java.util.LinkedHashMap;
@@ -43,7 +43,7 @@ record LatencyTable(MetricsRecord metrics) {
                     "Latency of all operations of the load, weighted by time",
                     List.of("p50-all", "90th percentile", "p99-all", "slowest"),
                     availability.latencyMillis());
-            Prose.note(
+            VerdictProse.note(
                     html,
                     "A client sends nothing while it waits, so slow periods contain few operations. To make up for this, Faultline weights each operation by the time until its client sent the next one. An operation that was refused or timed out counts as lasting until its client next got an answer.");
         }

@@ -6,11 +6,11 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.chart.ViewerData;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.LogLine;
 import dev.faultline.harness.report.stored.LogLine.Mark;
 import dev.faultline.harness.report.stored.RunData;
-import dev.faultline.harness.report.violation.Why;
+import dev.faultline.harness.report.violation.ViolationView;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * Shows the chosen log lines, merged by time with the faults and violations, and links to the files. Each line lists in
  * {@code data-in} the viewer's filters that it passes, and the operations that it names.
  */
-record LogBlock(RunData run, List<FaultSpan> faults, List<Why.Marker> violations) {
+record LogBlock(RunData run, List<FaultSpan> faults, List<ViolationView.Marker> violations) {
     private static final int FAULTS_MAX = 60;
     private static final int FILES_MAX = 100;
     private static final int OPEN_LINES = 6;
@@ -61,7 +61,7 @@ record LogBlock(RunData run, List<FaultSpan> faults, List<Why.Marker> violations
         }
         lines.subList(next, lines.size()).forEach(line -> row(html, line, warned));
         html.close();
-        Prose.note(html, lines.isEmpty() ? "No log was collected from the nodes." : introduction(lines));
+        VerdictProse.note(html, lines.isEmpty() ? "No log was collected from the nodes." : introduction(lines));
         files(html);
         html.close();
     }

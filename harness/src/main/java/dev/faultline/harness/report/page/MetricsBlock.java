@@ -1,13 +1,13 @@
 package dev.faultline.harness.report.page;
 
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.fault.ObjectiveTable;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.Calls;
 import dev.faultline.harness.report.stored.RunData;
 import java.util.Arrays;
@@ -43,10 +43,10 @@ record MetricsBlock(RunData run) {
 
     private void replies(Html html) {
         Calls calls = run.calls();
-        IntFunction<Reply> replies = run.replies();
+        IntFunction<ReplyCategory> replies = run.replies();
         List<String> names =
                 Stream.concat(calls.functions().stream(), Stream.of("all")).toList();
-        long[][] counts = new long[names.size()][Reply.values().length];
+        long[][] counts = new long[names.size()][ReplyCategory.values().length];
         for (int i = 0; i < calls.size(); i++) {
             counts[calls.function(i)][replies.apply(i).ordinal()]++;
             counts[names.size() - 1][replies.apply(i).ordinal()]++;
@@ -61,10 +61,10 @@ record MetricsBlock(RunData run) {
             html.close();
         }
         html.close().close();
-        Prose.note(
+        VerdictProse.note(
                 html,
                 "A declined operation got an ordinary negative answer, such as a conflict. A "
-                        + run.replyNames().get(Reply.REFUSED.ordinal())
+                        + run.replyNames().get(ReplyCategory.REFUSED.ordinal())
                         + " one did not happen, and an unknown one may have.");
     }
 }

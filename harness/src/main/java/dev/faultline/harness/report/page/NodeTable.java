@@ -2,8 +2,8 @@ package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
-import dev.faultline.harness.report.parts.Prose;
 import dev.faultline.harness.report.parts.Table;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.NodeSamples;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.NodeMetric;
@@ -28,7 +28,7 @@ record NodeTable(RunData run) {
         }
         table.close().close();
         if (nodes.size() < run.nodes().size()) {
-            Prose.note(
+            VerdictProse.note(
                     html, "Showing " + Figures.ratio(nodes.size(), run.nodes().size()) + " nodes.");
         }
     }

@@ -7,15 +7,15 @@ import dev.faultline.harness.report.chart.ViewerData;
 import dev.faultline.harness.report.fault.BackupBlock;
 import dev.faultline.harness.report.fault.BalancingBlock;
 import dev.faultline.harness.report.fault.FaultCards;
-import dev.faultline.harness.report.fault.LoadBlock;
 import dev.faultline.harness.report.fault.RecoveryBlock;
 import dev.faultline.harness.report.fault.ShardBlock;
+import dev.faultline.harness.report.fault.TaskBalanceBlock;
 import dev.faultline.harness.report.parts.Block;
 import dev.faultline.harness.report.parts.PageHead;
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
 import dev.faultline.harness.report.stored.RunData;
-import dev.faultline.harness.report.story.StoryBlock;
-import dev.faultline.harness.report.violation.Why;
+import dev.faultline.harness.report.trace.TraceBlock;
+import dev.faultline.harness.report.violation.ViolationView;
 import dev.faultline.harness.store.MetricsRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,13 +29,13 @@ import java.util.Optional;
 public final class Page {
 
     private final RunData run;
-    private final Why why;
+    private final ViolationView why;
     private final List<FaultSpan> faults;
     private final Html html = new Html();
 
     private Page(RunData run) {
         this.run = run;
-        this.why = Why.of(run);
+        this.why = ViolationView.of(run);
         this.faults = FaultSpan.of(run);
     }
 
@@ -68,7 +68,7 @@ public final class Page {
     }
 
     private String finished() {
-        VerdictSign sign = VerdictSign.of(run.verdict().verdict());
+        VerdictBadge sign = VerdictBadge.of(run.verdict().verdict());
         begin(
                 sign.name(),
                 PageHead.icon(sign),
@@ -117,7 +117,7 @@ public final class Page {
         pane("logs", "Logs", List.of(new Block("logs", "Logs", new LogBlock(run, faults, why.markers())::draw)));
         Optional.ofNullable(run.story())
                 .ifPresent(trace ->
-                        pane("trace", "Trace", List.of(new Block("story", "Trace", new StoryBlock(trace)::draw))));
+                        pane("trace", "Trace", List.of(new Block("story", "Trace", new TraceBlock(trace)::draw))));
         pane("faults", "Faults", ofFaults);
         pane("metrics", "Metrics", ofMetrics);
     }
@@ -137,7 +137,8 @@ public final class Page {
         List<Block> blocks = new ArrayList<>();
         blocks.add(new Block("metrics", "Metrics", new MetricsBlock(run)::draw));
         Optional.ofNullable(metrics.load())
-                .ifPresent(load -> blocks.add(new Block("load", "Load", new LoadBlock(run, faults, load)::draw)));
+                .ifPresent(
+                        load -> blocks.add(new Block("load", "Load", new TaskBalanceBlock(run, faults, load)::draw)));
         Optional.ofNullable(metrics.shards())
                 .ifPresent(shards -> blocks.add(new Block("shards", "Shards", new ShardBlock(shards)::draw)));
         if (!metrics.balancing().isEmpty()) {

@@ -3,7 +3,7 @@ package dev.faultline.harness.report.page;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.parts.VerdictSign;
+import dev.faultline.harness.report.parts.VerdictBadge;
 import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.VerdictRecord;
@@ -55,18 +55,18 @@ final class Summary {
             Map.entry("incident", "the run did not go as planned"));
 
     private final RunData run;
-    private final VerdictSign sign;
+    private final VerdictBadge sign;
 
     Summary(RunData run) {
         this.run = run;
-        this.sign = VerdictSign.of(run.verdict().verdict());
+        this.sign = VerdictBadge.of(run.verdict().verdict());
     }
 
     /** The result of a run without a violation. A violation's sentence comes with its picture. */
     String result() {
         long effective =
                 FaultSpan.of(run).stream().filter(FaultSpan::tookEffect).count();
-        return sign != VerdictSign.VALID
+        return sign != VerdictBadge.VALID
                 ? "The run was inconclusive: " + obstacle() + "." + commonestError()
                 : "No check found a violation in " + Figures.count(operations(), "operation", "operations")
                         + (effective == 0
@@ -126,7 +126,7 @@ final class Summary {
 
     private Optional<Found> decisive() {
         return run.verdict().findings().stream()
-                .filter(found -> VerdictSign.of(found.verdict()) == sign)
+                .filter(found -> VerdictBadge.of(found.verdict()) == sign)
                 .findFirst();
     }
 

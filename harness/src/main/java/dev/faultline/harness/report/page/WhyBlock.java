@@ -4,9 +4,9 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunData;
-import dev.faultline.harness.report.violation.Why;
+import dev.faultline.harness.report.violation.ViolationView;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.internal.VerdictLines;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first tab. A violation opens on its picture. Any other run opens on its claims, beside its limits or its remedies. */
-record WhyBlock(RunData run, Why why, List<FaultSpan> faults) {
+record WhyBlock(RunData run, ViolationView why, List<FaultSpan> faults) {
     private static final int CAUSES_MAX = 20;
 
     void draw(Html html) {
@@ -28,7 +28,7 @@ record WhyBlock(RunData run, Why why, List<FaultSpan> faults) {
         html.open("div", "class", why.isEmpty() ? "doc with-side" : "doc").open("div");
         new ClaimBlock(run, faults).draw(html);
         if (why.isEmpty()) {
-            new CheckedBlock(run, faults).draw(html);
+            new CoverageBlock(run, faults).draw(html);
         }
         html.close().open("div");
         if (!run.valid() && !run.invalid()) {
@@ -51,7 +51,7 @@ record WhyBlock(RunData run, Why why, List<FaultSpan> faults) {
                             VerdictLines.leads(run.verdict()),
                             run.verdict().story())
                     .flatMap(List::stream)
-                    .forEach(line -> html.leaf("li", Shown.cut(Prose.sentence(line), 800)));
+                    .forEach(line -> html.leaf("li", Shown.cut(VerdictProse.sentence(line), 800)));
             html.close();
         }
         html.close().close().close();
@@ -71,8 +71,9 @@ record WhyBlock(RunData run, Why why, List<FaultSpan> faults) {
                 .collect(Collectors.groupingBy(Reason::remedy, LinkedHashMap::new, Collectors.toList()));
         byRemedy.forEach((remedy, group) -> {
             html.open("li");
-            Summary.title(group.get(0)).ifPresent(title -> html.leaf("b", Prose.sentence(title)));
-            group.forEach(cause -> html.leaf("p", Shown.cut(Prose.sentence(cause.sentence()), 800), "class", "q"));
+            Summary.title(group.get(0)).ifPresent(title -> html.leaf("b", VerdictProse.sentence(title)));
+            group.forEach(
+                    cause -> html.leaf("p", Shown.cut(VerdictProse.sentence(cause.sentence()), 800), "class", "q"));
             html.open("p", remedy.equals(causes.get(0).remedy()) ? new String[] {"id", "advice"} : new String[0]);
             html.leaf("b", "What to do: ").text(remedy).close().close();
         });

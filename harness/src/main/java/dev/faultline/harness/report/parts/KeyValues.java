@@ -35,7 +35,7 @@ public final class KeyValues {
         }
         html.close();
         if (entries.size() > ROWS_MAX) {
-            Prose.note(html, "Showing " + Figures.ratio(ROWS_MAX, entries.size()) + " entries.");
+            VerdictProse.note(html, "Showing " + Figures.ratio(ROWS_MAX, entries.size()) + " entries.");
         }
     }
 }

@@ -30,7 +30,7 @@ public final class PageHead {
         html.open("style").verbatim(styles).close().close();
     }
 
-    public static String icon(VerdictSign sign) {
+    public static String icon(VerdictBadge sign) {
         String colour = switch (sign) {
             case VALID -> "#0b6e63";
             case INVALID -> "#bd1136";

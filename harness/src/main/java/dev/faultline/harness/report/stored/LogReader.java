@@ -40,7 +40,7 @@ final class LogReader {
 
     private final String file;
     private final String source;
-    private final LineClock clock;
+    private final LogTimestamps clock;
     private final List<String> quotes;
     private final LogSelection selection;
     private final Set<Long> kinds = new HashSet<>();
@@ -54,7 +54,7 @@ final class LogReader {
         this.selection = selection;
         this.quotes = source.equals(LogLine.HARNESS) ? List.of() : quotes(run);
         // Faultline's own log has the real time, which says nothing about the simulated one.
-        this.clock = new LineClock(
+        this.clock = new LogTimestamps(
                 run.simulated() && source.equals(LogLine.HARNESS) ? Optional.empty() : run.origin(),
                 run.end(),
                 run.faults().faults().stream()

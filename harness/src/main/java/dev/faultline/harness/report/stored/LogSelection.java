@@ -41,8 +41,8 @@ final class LogSelection {
     private static final long RANK = 1L << 55;
 
     private final NavigableMap<Long, Quota> moments = new TreeMap<>();
-    private final List<Wanted> requests = new ArrayList<>();
-    private final Map<String, List<Wanted>> byWord = new HashMap<>();
+    private final List<RequestLines> requests = new ArrayList<>();
+    private final Map<String, List<RequestLines>> byWord = new HashMap<>();
     private final Quota quoted = new Quota(50);
     private final Deque<LogLine> recent = new ArrayDeque<>();
     private final Quota beforeQuoted = new Quota(5 * CONTEXT_LINES);
@@ -52,7 +52,7 @@ final class LogSelection {
     private long offered;
 
     /** A cited request, the words of its identifiers, and the lines that name it. */
-    private record Wanted(CitedRequest request, List<String> ids, Quota lines) {}
+    private record RequestLines(CitedRequest request, List<String> ids, Quota lines) {}
 
     LogSelection(RunData run, List<CitedRequest> cited) {
         rest = new Quota(run.valid() ? 300 : 1_000);
@@ -76,7 +76,7 @@ final class LogSelection {
                 .stream()
                 .filter(word -> word.length() >= 12)
                 .toList();
-        Wanted wanted = new Wanted(request, ids, new Quota(8));
+        RequestLines wanted = new RequestLines(request, ids, new Quota(8));
         requests.add(wanted);
         Stream<String> values = Stream.of(
                         Objects.toString(request.call().key(), ""),
@@ -117,7 +117,7 @@ final class LogSelection {
         rest.offer(line, order, distance, order);
         if (!line.fromHarness() && !byWord.isEmpty()) {
             for (String word : words) {
-                for (Wanted wanted : byWord.getOrDefault(word, List.of())) {
+                for (RequestLines wanted : byWord.getOrDefault(word, List.of())) {
                     long late = Math.max(0, at - wanted.request().end());
                     long early = at == LogLine.NO_TIME
                             ? 0
@@ -184,12 +184,12 @@ final class LogSelection {
 
     /** The lines with the lowest scores, one of each kind, up to a number and a total length. */
     private static final class Quota {
-        private record Kept(LogLine line, long kind, long score, long order) {}
+        private record ScoredLine(LogLine line, long kind, long score, long order) {}
 
         private final int size;
-        private final Map<Long, Kept> byKind = new HashMap<>();
-        private final NavigableSet<Kept> kept =
-                new TreeSet<>(Comparator.comparingLong(Kept::score).thenComparingLong(Kept::order));
+        private final Map<Long, ScoredLine> byKind = new HashMap<>();
+        private final NavigableSet<ScoredLine> kept =
+                new TreeSet<>(Comparator.comparingLong(ScoredLine::score).thenComparingLong(ScoredLine::order));
         private long space;
 
         Quota(int size) {
@@ -198,14 +198,14 @@ final class LogSelection {
         }
 
         void offer(LogLine line, long kind, long score, long order) {
-            Kept rival = byKind.getOrDefault(kind, kept.size() == size ? kept.last() : null);
+            ScoredLine rival = byKind.getOrDefault(kind, kept.size() == size ? kept.last() : null);
             if (rival != null) {
                 if (rival.score() <= score) {
                     return;
                 }
                 remove(rival);
             }
-            Kept added = new Kept(line, kind, score, order);
+            ScoredLine added = new ScoredLine(line, kind, score, order);
             kept.add(added);
             byKind.put(kind, added);
             space -= line.text().length();
@@ -214,14 +214,14 @@ final class LogSelection {
             }
         }
 
-        private void remove(Kept one) {
+        private void remove(ScoredLine one) {
             kept.remove(one);
             byKind.remove(one.kind());
             space += one.line().text().length();
         }
 
         Stream<LogLine> lines() {
-            return kept.stream().map(Kept::line);
+            return kept.stream().map(ScoredLine::line);
         }
     }
 }

@@ -39,10 +39,10 @@ public final class NewLogErrors {
     /** An access log only repeats what the clients saw. */
     private static final Pattern ACCESS = Pattern.compile("HTTP/[\\d.]+\" \\d{3}");
 
-    private record Seen(String source, String line, long count) {}
+    private record ErrorCount(String source, String line, long count) {}
 
     private final Set<List<String>> earlier = new HashSet<>();
-    private final Map<List<String>, Seen> later = new LinkedHashMap<>();
+    private final Map<List<String>, ErrorCount> later = new LinkedHashMap<>();
     private final long firstFault;
 
     private NewLogErrors(long firstFault) {
@@ -69,8 +69,8 @@ public final class NewLogErrors {
                                 folder.path().toRealPath().relativize(log).toString())
                         .map(node -> names.groupOf(node).orElse(names.of(node)));
                 if (source.isPresent()) {
-                    LineClock clock =
-                            new LineClock(Optional.of(Instant.parse(test.startedAt())), Long.MAX_VALUE / 2, List.of());
+                    LogTimestamps clock = new LogTimestamps(
+                            Optional.of(Instant.parse(test.startedAt())), Long.MAX_VALUE / 2, List.of());
                     LogReader.eachLine(
                             log,
                             (line, time) -> errors.add(source.get(), clock.next(line, time), clock.withoutTime(line)));
@@ -82,7 +82,7 @@ public final class NewLogErrors {
         errors.later.keySet().removeAll(errors.earlier);
         return errors.later.values().stream()
                 .filter(seen -> seen.count >= REPEATS_MIN || LogText.isError(seen.line))
-                .max(Comparator.comparingLong(Seen::count))
+                .max(Comparator.comparingLong(ErrorCount::count))
                 .map(seen -> String.format(
                         Locale.ROOT,
                         "%s logged \"%s\" (%,d such %s in all logs)",
@@ -121,8 +121,8 @@ public final class NewLogErrors {
         } else if (at >= firstFault && (later.size() < KINDS_MAX || later.containsKey(kind))) {
             later.merge(
                     kind,
-                    new Seen(source, line, 1),
-                    (first, next) -> new Seen(first.source, first.line, first.count + 1));
+                    new ErrorCount(source, line, 1),
+                    (first, next) -> new ErrorCount(first.source, first.line, first.count + 1));
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.harness.report.stored;
 
 import dev.faultline.checkers.history.Outcome;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
@@ -127,17 +127,17 @@ public record RunData(
     }
 
     /** How each call ended, as its client saw it. */
-    public IntFunction<Reply> replies() {
+    public IntFunction<ReplyCategory> replies() {
         Set<String> answers = Objects.requireNonNullElse(metrics.answers(), Set.of());
-        List<Reply> failures = calls.errors().stream()
-                .map(error -> Reply.to(Outcome.FAIL, error, answers))
+        List<ReplyCategory> failures = calls.errors().stream()
+                .map(error -> ReplyCategory.to(Outcome.FAIL, error, answers))
                 .toList();
         return call -> calls.outcome(call) == Outcome.FAIL && calls.error(call) >= 0
                 ? failures.get(calls.error(call))
-                : Reply.to(calls.outcome(call), null, answers);
+                : ReplyCategory.to(calls.outcome(call), null, answers);
     }
 
-    /** The name of each {@link Reply}. If the run did not store which errors are answers, a failure may be one. */
+    /** The name of each {@link ReplyCategory}. If the run did not store which errors are answers, a failure may be one. */
     public List<String> replyNames() {
         return List.of("ok", "declined", metrics.answers() == null ? "failed" : "refused", "unknown");
     }

@@ -82,8 +82,8 @@ public final class RunReader {
         Calls calls = new Calls();
         try {
             if (Files.exists(folder.history())) {
-                long start = RecentHistory.start(folder.history());
-                calls = HistoryCalls.of(RecentHistory.read(folder.history(), start));
+                long start = HistoryTailReader.start(folder.history());
+                calls = HistoryCalls.of(HistoryTailReader.read(folder.history(), start));
                 if (start > 0) {
                     gaps.add(ONLY_RECENT);
                 }

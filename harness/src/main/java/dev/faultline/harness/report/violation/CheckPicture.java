@@ -1,11 +1,11 @@
 package dev.faultline.harness.report.violation;
 
 import dev.faultline.checkers.explain.internal.LaneBuilder;
-import dev.faultline.checkers.explain.internal.Mark;
-import dev.faultline.checkers.explain.internal.Mark.Look;
 import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Line;
-import dev.faultline.checkers.explain.internal.Scene;
+import dev.faultline.checkers.explain.internal.TimelineMark;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
+import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.store.internal.CheckRecord;
 import dev.faultline.harness.store.internal.CheckRecord.Outcome;
@@ -25,7 +25,7 @@ final class CheckPicture {
     private CheckPicture() {}
 
     /** @param results all results of the check in their order, of which at least one is false or failed */
-    static Picture of(Scene scene, List<CheckRecord> results, long end) {
+    static Picture of(ViolationContext scene, List<CheckRecord> results, long end) {
         boolean eventually = results.get(0).when() == CheckRecord.When.EVENTUALLY;
         // A failure during a fault may be an outage, so only the last one is sure to count.
         CheckRecord decisive = results.stream()
@@ -50,8 +50,8 @@ final class CheckPicture {
         lanes.step(
                 "The check was " + state,
                 "When it ran " + when(scene, decisive) + ", it printed: " + printed,
-                new Mark(Look.ALARM, ROW, at, at, state));
-        List<Scene.Fault> before = decisive.to() == null ? List.of() : scene.faultsDuring(0, at);
+                new TimelineMark(Look.ALARM, ROW, at, at, state));
+        List<ViolationContext.Fault> before = decisive.to() == null ? List.of() : scene.faultsDuring(0, at);
         lanes.faultSteps(before);
 
         String name = "“" + Shown.cut(decisive.name(), 80) + "”";
@@ -68,7 +68,7 @@ final class CheckPicture {
     }
 
     /** A line for each change of the result, beginning shortly before the decisive one. */
-    private static List<Line> outputs(Scene scene, List<CheckRecord> results, CheckRecord decisive) {
+    private static List<Line> outputs(ViolationContext scene, List<CheckRecord> results, CheckRecord decisive) {
         List<Line> lines = new ArrayList<>();
         int first = 0;
         for (CheckRecord result : results) {
@@ -95,15 +95,15 @@ final class CheckPicture {
         return result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private static Mark mark(Look style, CheckRecord result, String text) {
-        return new Mark(style, ROW, time(result), time(result), text);
+    private static TimelineMark mark(Look style, CheckRecord result, String text) {
+        return new TimelineMark(style, ROW, time(result), time(result), text);
     }
 
     private static long time(CheckRecord result) {
         return Math.max(0, Objects.requireNonNullElse(result.to(), 0L));
     }
 
-    private static String when(Scene scene, CheckRecord result) {
+    private static String when(ViolationContext scene, CheckRecord result) {
         return result.to() != null
                 ? "at " + scene.at(time(result))
                 : result.phase() == CheckRecord.Phase.REPORTED ? "at an unknown time" : "before the load";

@@ -1,12 +1,12 @@
 package dev.faultline.harness.report.violation;
 
-import dev.faultline.checkers.explain.internal.CitedPicture;
-import dev.faultline.checkers.explain.internal.OrderPicture;
+import dev.faultline.checkers.explain.internal.CitedOperationsPicture;
+import dev.faultline.checkers.explain.internal.LinearizabilityPicture;
 import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Fold;
 import dev.faultline.checkers.explain.internal.Picture.Line;
 import dev.faultline.checkers.explain.internal.Pictures;
-import dev.faultline.checkers.explain.internal.Scene;
+import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.Evidence.Citation;
 import dev.faultline.harness.report.Figures;
@@ -22,24 +22,24 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Builds the pictures of the counterexamples in a verdict, and adds what the run knows about their requests. */
-record CounterexamplePictures(RunData run, RunScene scenes) {
+record CounterexamplePictures(RunData run, ViolationContextBuilder scenes) {
     private static final int ORDER_MAX = 10;
     private static final int LOG_LINES_MAX = 2;
 
     List<Picture> ofCited(Violation violation, List<Evidence> evidence) {
-        Scene scene = scenes.whole();
+        ViolationContext scene = scenes.whole();
         List<Citation> cited = violation.cited().stream()
                 .map(one -> new Citation(one.invocation(), one.role(), one.culprit()))
                 .toList();
         List<Picture> pictures = new ArrayList<>(Pictures.of(scene, evidence, violation.sentence(), cited));
-        pictures.set(0, pictures.get(0).with(List.of(CitedPicture.list(scene, cited, requests()))));
+        pictures.set(0, pictures.get(0).with(List.of(CitedOperationsPicture.list(scene, cited, requests()))));
         return pictures;
     }
 
     /** A key that is not linearizable. */
     Picture ofOrder(Violation violation) {
         List<Call> calls = run.calls().ofKey(violation.key());
-        Scene scene = scenes.ofOneKey(calls);
+        ViolationContext scene = scenes.ofOneKey(calls);
         long badOp = calls.stream()
                 .filter(call -> call.completion() == violation.culprit() || call.index() == violation.culprit())
                 .findFirst()
@@ -64,10 +64,10 @@ record CounterexamplePictures(RunData run, RunScene scenes) {
             assurances.add(
                     "The same checker found no violation on the other " + Figures.ratio(others, keys) + " keys.");
         }
-        return new OrderPicture(scene, violation.key() == null ? null : Call.bare(violation.key()), badOp)
+        return new LinearizabilityPicture(scene, violation.key() == null ? null : Call.bare(violation.key()), badOp)
                 .of(violation.core(), violation.deadEnd(), assurances)
                 .with(List.of(
-                        CitedPicture.list(scene, core, requests()),
+                        CitedOperationsPicture.list(scene, core, requests()),
                         new Fold("The end of the longest valid order", order)));
     }
 

@@ -1,14 +1,14 @@
 package dev.faultline.harness.report.violation;
 
 import dev.faultline.checkers.explain.internal.LaneBuilder;
-import dev.faultline.checkers.explain.internal.Mark;
-import dev.faultline.checkers.explain.internal.Mark.Look;
 import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Fold;
 import dev.faultline.checkers.explain.internal.Picture.Line;
 import dev.faultline.checkers.explain.internal.Pictures;
-import dev.faultline.checkers.explain.internal.Scene;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.checkers.explain.internal.TimelineMark;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
+import dev.faultline.checkers.explain.internal.ViolationContext;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Call;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Failure;
@@ -31,7 +31,7 @@ public final class CrashImagePicture {
     }
 
     static Picture of(Failure failure, RunFolder run) {
-        LaneBuilder lanes = new LaneBuilder(new Scene(List.of(), List.of(), List.of(), true));
+        LaneBuilder lanes = new LaneBuilder(new ViolationContext(List.of(), List.of(), List.of(), true));
         List<Call> drawn = drawn(failure.calls());
         long end = drawn.isEmpty() ? failure.nanos() : drawn.get(0).nanos();
         for (int i = 0; i < drawn.size(); i++) {
@@ -40,18 +40,18 @@ public final class CrashImagePicture {
             // A bar reaches to the next call. The pages of one write have the same time, but each needs its own place.
             end = Math.max(from + 1, i + 1 < drawn.size() ? drawn.get(i + 1).nanos() : failure.nanos());
             String label = call.text().replace(" of " + call.file(), "").replaceFirst("^the ", "");
-            Mark mark = new Mark(look(call), call.file(), from, end, label);
+            TimelineMark mark = new TimelineMark(look(call), call.file(), from, end, label);
             if (call.state() == State.SYNCED) {
                 lanes.add(mark);
             } else {
-                lanes.step(fate(call), Prose.sentence(call.text()), mark);
+                lanes.step(fate(call), VerdictProse.sentence(call.text()), mark);
             }
         }
 
         lanes.step(
                 "The power failed",
-                Prose.sentence(failure.summary()),
-                new Mark(Look.WRONG, "server", end, end + 1, "power failure"));
+                VerdictProse.sentence(failure.summary()),
+                new TimelineMark(Look.WRONG, "server", end, end + 1, "power failure"));
         List<Line> output = new ArrayList<>(List.of(new Line("cause", failure.diagnosis(), true, -1)));
         startScript(failure, run)
                 .map(Path::toString)

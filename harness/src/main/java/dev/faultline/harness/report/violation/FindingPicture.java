@@ -1,13 +1,13 @@
 package dev.faultline.harness.report.violation;
 
 import dev.faultline.checkers.explain.internal.LaneBuilder;
-import dev.faultline.checkers.explain.internal.Mark;
-import dev.faultline.checkers.explain.internal.Mark.Look;
 import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Line;
 import dev.faultline.checkers.explain.internal.PictureOperation;
 import dev.faultline.checkers.explain.internal.Pictures;
-import dev.faultline.checkers.explain.internal.Scene;
+import dev.faultline.checkers.explain.internal.TimelineMark;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
+import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.LogLine;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Shows a violation that cites no operation, over the requests and faults of the whole run. */
-record FindingPicture(RunData run, Scene scene) {
+record FindingPicture(RunData run, ViolationContext scene) {
     private static final int QUOTES_MAX = 10;
 
     /** A node that cannot start, with the log of its last attempt. */
@@ -29,23 +29,24 @@ record FindingPicture(RunData run, Scene scene) {
         String node = run.name(failure.node(), 40);
         String error = Objects.requireNonNullElse(failure.firstError(), "").strip();
         // A kill is proved only once its node runs again, so this step cannot wait for a proof.
-        Optional<Scene.Fault> fault = IntStream.range(0, scene.faults().size())
+        Optional<ViolationContext.Fault> fault = IntStream.range(
+                        0, scene.faults().size())
                 .filter(i ->
                         failure.after().startsWith(run.faults().faults().get(i).name() + " "))
                 .mapToObj(scene.faults()::get)
                 .findFirst();
-        long since = fault.map(Scene.Fault::effectTo).orElse(0L);
+        long since = fault.map(ViolationContext.Fault::effectTo).orElse(0L);
         LaneBuilder lanes = new LaneBuilder(scene);
         fault.ifPresent(one -> lanes.step(
                 one.action(),
                 "At " + scene.at(one.from()) + "."
                         + (since < one.to() ? " Faultline began to heal it at " + scene.at(since) + "." : ""),
-                new Mark(Look.FAULT, "", one.from(), one.to(), one.label())));
+                new TimelineMark(Look.FAULT, "", one.from(), one.to(), one.label())));
         lanes.step(
                 node + " did not start again",
                 Pictures.headline(failure.how())
                         + (error.isEmpty() ? "" : "\nIts first error: " + Shown.cut(error, 300)),
-                new Mark(Look.WRONG, node, since, run.end(), "cannot start"));
+                new TimelineMark(Look.WRONG, node, since, run.end(), "cannot start"));
 
         List<Line> log = new ArrayList<>();
         if (!error.isEmpty()) {
@@ -64,11 +65,12 @@ record FindingPicture(RunData run, Scene scene) {
                 .filter(line -> line.is(LogLine.Mark.QUOTED) && found.details().containsKey(LogPatterns.MESSAGES))
                 .limit(QUOTES_MAX)
                 .toList();
-        Mark mark = quoted.stream()
+        TimelineMark mark = quoted.stream()
                 .filter(line -> line.at() >= 0)
                 .findFirst()
-                .map(line -> new Mark(Look.ALARM, run.name(line.source(), 40), line.at(), line.at(), "logged an error"))
-                .orElse(new Mark(Look.FORBIDDEN, "", 0, run.end(), found.sentence()));
+                .map(line -> new TimelineMark(
+                        Look.ALARM, run.name(line.source(), 40), line.at(), line.at(), "logged an error"))
+                .orElse(new TimelineMark(Look.FORBIDDEN, "", 0, run.end(), found.sentence()));
         LaneBuilder lanes = new LaneBuilder(scene);
         lanes.faultSteps(mark.look() == Look.ALARM ? scene.faultsDuring(0, mark.to()) : List.of());
         lanes.step("The check “" + found.checker() + "” failed", found.sentence(), mark);

@@ -17,6 +17,6 @@ public record AskedOperations(List<AskedOperation> load, List<AskedOperation> la
 
     /** The same workload with these operations. */
     public Workload<?> of(Workload<?> workload) {
-        return new AskedWorkload<>(workload, this);
+        return new ScriptedWorkload<>(workload, this);
     }
 }

@@ -54,7 +54,11 @@ public interface Connections {
 
     /** Uses the workload's service if the system offers it, and otherwise the system's own clients. */
     static Connections between(
-            Workload<?> workload, SystemUnderTest system, Options options, ClientLevels levels, RunFolder folder) {
+            Workload<?> workload,
+            SystemUnderTest system,
+            Options options,
+            ClientConsistencyLevels levels,
+            RunFolder folder) {
         return !workload.runsOn(system) && system instanceof TakesOperations takes
                 ? new OperationConnections(workload, takes, options, folder, new ConcurrentHashMap<>())
                 : new ServiceConnections<>(workload, system, options, levels);

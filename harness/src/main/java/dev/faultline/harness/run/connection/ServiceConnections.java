@@ -16,7 +16,8 @@ import java.util.function.BooleanSupplier;
 
 /** Connects a workload to a service that the system offers. */
 record ServiceConnections<S extends Service>(
-        Workload<S> workload, SystemUnderTest system, Options options, ClientLevels levels) implements Connections {
+        Workload<S> workload, SystemUnderTest system, Options options, ClientConsistencyLevels levels)
+        implements Connections {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** The run fails if this request times out, and the first request of a cold JVM on a busy machine takes seconds. */

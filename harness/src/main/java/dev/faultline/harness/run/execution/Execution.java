@@ -6,8 +6,8 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.metrics.Observing;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
-import dev.faultline.harness.run.live.LiveJudge;
-import dev.faultline.harness.run.live.Rounds;
+import dev.faultline.harness.run.live.CheckScheduler;
+import dev.faultline.harness.run.live.OnlineChecker;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
@@ -43,7 +43,7 @@ public interface Execution {
     /**
      * @param file where the live check writes its progress
      */
-    Rounds rounds(LiveJudge checker, Scheduler scheduler, Path file);
+    CheckScheduler rounds(OnlineChecker checker, Scheduler scheduler, Path file);
 
     /** Uses virtual time if the cluster has it, and real time otherwise. */
     static Execution on(Cluster cluster, Clock machine) {

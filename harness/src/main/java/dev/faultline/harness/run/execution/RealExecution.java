@@ -6,13 +6,13 @@ import dev.faultline.harness.client.ThreadedClients;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.metrics.Observation;
 import dev.faultline.harness.metrics.Observing;
-import dev.faultline.harness.metrics.sampling.Repeated;
+import dev.faultline.harness.metrics.sampling.PeriodicTask;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.fault.FaultThread;
-import dev.faultline.harness.run.live.LiveJudge;
-import dev.faultline.harness.run.live.Rounds;
-import dev.faultline.harness.run.live.RoundsInThread;
+import dev.faultline.harness.run.live.CheckScheduler;
+import dev.faultline.harness.run.live.OnlineChecker;
+import dev.faultline.harness.run.live.ThreadCheckScheduler;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
@@ -46,7 +46,7 @@ record RealExecution(Clock clock) implements Execution {
 
     @Override
     public Runnable repeat(String name, Duration interval, Runnable action, Scheduler scheduler) {
-        return new Repeated(name, interval, clock, action)::end;
+        return new PeriodicTask(name, interval, clock, action)::end;
     }
 
     @Override
@@ -55,7 +55,7 @@ record RealExecution(Clock clock) implements Execution {
     }
 
     @Override
-    public Rounds rounds(LiveJudge checker, Scheduler scheduler, Path file) {
-        return new RoundsInThread(checker, scheduler, file);
+    public CheckScheduler rounds(OnlineChecker checker, Scheduler scheduler, Path file) {
+        return new ThreadCheckScheduler(checker, scheduler, file);
     }
 }

@@ -9,9 +9,9 @@ import dev.faultline.harness.metrics.SimulatedObservation;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.fault.FaultTasks;
-import dev.faultline.harness.run.live.LiveJudge;
-import dev.faultline.harness.run.live.Rounds;
-import dev.faultline.harness.run.live.RoundsInTurns;
+import dev.faultline.harness.run.live.CheckScheduler;
+import dev.faultline.harness.run.live.OnlineChecker;
+import dev.faultline.harness.run.live.VirtualCheckScheduler;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
@@ -69,7 +69,7 @@ record VirtualExecution(VirtualTime time) implements Execution {
     }
 
     @Override
-    public Rounds rounds(LiveJudge checker, Scheduler scheduler, Path file) {
-        return new RoundsInTurns(checker, scheduler, file);
+    public CheckScheduler rounds(OnlineChecker checker, Scheduler scheduler, Path file) {
+        return new VirtualCheckScheduler(checker, scheduler, file);
     }
 }

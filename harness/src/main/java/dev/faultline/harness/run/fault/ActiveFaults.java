@@ -4,7 +4,7 @@ import dev.faultline.harness.fault.Claim;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.OtherFaults;
 import dev.faultline.harness.fault.internal.trap.Trap;
-import dev.faultline.harness.fault.internal.trigger.Pace;
+import dev.faultline.harness.fault.internal.trigger.FaultPacing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 final class ActiveFaults {
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Supplier<List<Fault>> imminent;
-    private final Pace pacing;
+    private final FaultPacing pacing;
     final StartingNodes starting;
-    final Supervisor supervisor;
+    final RestartSupervisor supervisor;
 
     /** The faults of the current group that have ended. Their clean-up waits until no fault is active. */
     private final List<FaultWindow> ended = new ArrayList<>();
@@ -57,7 +57,8 @@ final class ActiveFaults {
      * @param imminent the faults whose trigger has fired; their targets may be frozen already
      *
      */
-    ActiveFaults(Supplier<List<Fault>> imminent, Pace pacing, StartingNodes starting, Supervisor supervisor) {
+    ActiveFaults(
+            Supplier<List<Fault>> imminent, FaultPacing pacing, StartingNodes starting, RestartSupervisor supervisor) {
         this.supervisor = supervisor;
         this.starting = starting;
         this.pacing = pacing;
@@ -66,7 +67,7 @@ final class ActiveFaults {
 
     /** Whether the heal of this fault starts its nodes without waiting for their answer. */
     boolean isHealedAtOnce(Fault fault) {
-        return (pacing.rapid() && Restarts.isCrash(fault)) || (pacing.sweeps() && fault instanceof Trap);
+        return (pacing.rapid() && FailedRestartDetector.isCrash(fault)) || (pacing.sweeps() && fault instanceof Trap);
     }
 
     /** Adds a fault that is about to be injected, and returns its view of the others. */

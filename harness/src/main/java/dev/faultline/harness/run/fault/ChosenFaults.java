@@ -7,7 +7,7 @@ import dev.faultline.harness.fault.Trigger;
 import dev.faultline.harness.fault.internal.action.ActionFault;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trigger.FaultControl;
-import dev.faultline.harness.fault.internal.trigger.Firing;
+import dev.faultline.harness.fault.internal.trigger.TriggeredFault;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** The faults that a sweep chooses. They are injected, healed and proved like planned ones. */
+/** The faults that a crash-point search chooses. They are injected, healed and proved like planned ones. */
 final class ChosenFaults implements FaultControl {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration BETWEEN_RETRIES = Duration.ofMillis(500);
@@ -25,7 +25,7 @@ final class ChosenFaults implements FaultControl {
     private final FaultRecords records;
     private final StartingNodes starting;
     private final RecoveryWatch recovery;
-    private final Restarts restarts;
+    private final FailedRestartDetector restarts;
     private final Duration recoveryTime;
     private int lastNumber;
     private volatile boolean timedOut;
@@ -36,7 +36,7 @@ final class ChosenFaults implements FaultControl {
             FaultRecords records,
             StartingNodes starting,
             RecoveryWatch recovery,
-            Restarts restarts,
+            FailedRestartDetector restarts,
             Duration recoveryTime) {
         this.clock = clock;
         this.injector = injector;
@@ -56,7 +56,7 @@ final class ChosenFaults implements FaultControl {
     @Override
     public int add(Trap trap, Duration hold, List<String> leaders, Trigger.FileCall armed, long armedAt) {
         Scheduled entry = entry(trap, hold);
-        injector.choose(entry, leaders, Firing.ofTrap(entry, armed, armedAt - clock.origin(), leaders));
+        injector.choose(entry, leaders, TriggeredFault.ofTrap(entry, armed, armedAt - clock.origin(), leaders));
         return lastNumber;
     }
 
@@ -106,7 +106,7 @@ final class ChosenFaults implements FaultControl {
         return recovered;
     }
 
-    /** How long the run's last wait for recovery may take. The sweep may have used that time already. */
+    /** How long the run's last wait for recovery may take. The crash-point search may have used that time already. */
     Duration recoveryTimeLeft() {
         return timedOut ? Duration.ZERO : recoveryTime;
     }

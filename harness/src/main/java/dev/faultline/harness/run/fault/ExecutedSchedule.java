@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * overlapped in the run, and they end in the order in which their faults were healed.
  */
 final class ExecutedSchedule {
-    private final GrowingFile<Scheduled> file;
+    private final IncrementalJsonFile<Scheduled> file;
     private final List<Scheduled> faults = new ArrayList<>();
 
     /** The indexes of the active faults. */
@@ -43,7 +43,7 @@ final class ExecutedSchedule {
     private boolean saved;
 
     ExecutedSchedule(RunFolder folder, Topology topology) {
-        this.file = new GrowingFile<>(
+        this.file = new IncrementalJsonFile<>(
                 folder.schedule(), (path, some) -> ScheduleFile.write(path, withTraps(some), Map.of(), topology));
     }
 

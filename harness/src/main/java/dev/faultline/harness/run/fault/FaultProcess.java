@@ -10,7 +10,7 @@ import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.internal.tier.TierFaults;
 import dev.faultline.harness.fault.internal.trigger.FaultControl;
-import dev.faultline.harness.fault.internal.trigger.Pace;
+import dev.faultline.harness.fault.internal.trigger.FaultPacing;
 import dev.faultline.harness.fault.internal.trigger.TriggeredSteps;
 import dev.faultline.harness.fault.internal.trigger.Triggers;
 import dev.faultline.harness.generator.Generator;
@@ -52,18 +52,18 @@ public final class FaultProcess {
     private final Duration recoveryTime;
     private final Watch watch;
     private final RecoveryWatch recoveryWatch;
-    private final Pace pacing;
-    final Restarts restarts;
+    private final FaultPacing pacing;
+    final FailedRestartDetector restarts;
     private final RunFolder folder;
     private final ActiveFaults active;
-    private final Pacer pacer;
+    private final FaultPacer pacer;
     private final Triggers triggers;
     private final FaultRecords records;
     private final Injector injector;
     private final Healer healer;
     private final ChosenFaults chosen;
     private final boolean realTime;
-    final Supervisor supervisor;
+    final RestartSupervisor supervisor;
     private final PlanClock planClock = new PlanClock();
     private @Nullable EvidenceWaits waits;
     private @Nullable BurstPace bursts;
@@ -86,7 +86,7 @@ public final class FaultProcess {
             Duration recoveryTime,
             RunFolder folder,
             long origin) {
-        this(field, watch, quorum, plan, recoveryTime, folder, origin, Pace.USUAL);
+        this(field, watch, quorum, plan, recoveryTime, folder, origin, FaultPacing.USUAL);
     }
 
     /** Creates a fault process with a non-default pace. */
@@ -98,11 +98,11 @@ public final class FaultProcess {
             Duration recoveryTime,
             RunFolder folder,
             long origin,
-            Pace pacing) {
+            FaultPacing pacing) {
         this.pacing = pacing;
         this.folder = folder;
         StartingNodes starting = new StartingNodes(field, watch);
-        this.supervisor = new Supervisor(field, folder, this::imminent, starting);
+        this.supervisor = new RestartSupervisor(field, folder, this::imminent, starting);
         watch.excuse(supervisor::explains);
         this.active = new ActiveFaults(this::imminent, pacing, starting, supervisor);
         List<FaultKind> plugIns =
@@ -115,12 +115,12 @@ public final class FaultProcess {
         this.recoveryTime = recoveryTime;
         this.watch = watch;
         this.recoveryWatch = new RecoveryWatch(field, named, origin, supervisor);
-        this.pacer = new Pacer(clock, pacing, plan, recoveryTime, active, recoveryWatch, this::isInterrupted);
+        this.pacer = new FaultPacer(clock, pacing, plan, recoveryTime, active, recoveryWatch, this::isInterrupted);
         this.triggers = new Triggers(field, plan, origin, active::faults, pacer::allows);
         this.records = new FaultRecords(
                 folder, field.system().topology(field.cluster().names()), plan, watch, origin, realTime);
         this.injector = new Injector(clock, plan, quorum, watch, active, triggers, records, pacer, planClock);
-        this.restarts = new Restarts(field, records.windows(), supervisor);
+        this.restarts = new FailedRestartDetector(field, records.windows(), supervisor);
         this.chosen = new ChosenFaults(clock, injector, records, starting, recoveryWatch, restarts, recoveryTime);
         this.healer = new Healer(
                 clock,
@@ -226,7 +226,7 @@ public final class FaultProcess {
      */
     public Generator limit(Generator load, Duration timeLimit, LongPredicate needed) {
         LongPredicate gradual = now -> realTime && (isGradualActive() || stepBeganInGradual);
-        return new Overtime(
+        return new ExtendableLoad(
                 load,
                 (began, now) -> began + timeLimit.toNanos() + planClock.delay(now),
                 -1,

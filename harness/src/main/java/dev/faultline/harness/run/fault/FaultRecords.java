@@ -5,7 +5,7 @@ import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Trigger;
 import dev.faultline.harness.fault.Watch;
-import dev.faultline.harness.fault.internal.trigger.Firing;
+import dev.faultline.harness.fault.internal.trigger.TriggeredFault;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
 import dev.faultline.harness.store.Json;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class FaultRecords {
     private static final Logger LOG = LoggerFactory.getLogger(FaultRecords.class);
 
-    private final GrowingFile<FaultWindow> file;
+    private final IncrementalJsonFile<FaultWindow> file;
     private final ExecutedSchedule executed;
     private final Watch watch;
     private final long origin;
@@ -31,7 +31,7 @@ final class FaultRecords {
     private final List<FaultWindow> windows = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final Map<String, List<Integer>> variantsLeftOut;
-    private final SegmentLog segments = new SegmentLog();
+    private final FaultSegmentLog segments = new FaultSegmentLog();
     private final FaultTimes times = new FaultTimes();
 
     /** The index of the first window of the current or last group. Earlier windows no longer change. */
@@ -41,7 +41,7 @@ final class FaultRecords {
 
     FaultRecords(RunFolder folder, Topology topology, FaultPlan plan, Watch watch, long origin, boolean realTime) {
         this.variantsLeftOut = new ConcurrentSkipListMap<>(plan.variants());
-        this.file = new GrowingFile<>(folder.faults(), (path, some) -> Json.write(path, record(some)));
+        this.file = new IncrementalJsonFile<>(folder.faults(), (path, some) -> Json.write(path, record(some)));
         this.executed = new ExecutedSchedule(folder, topology);
         plan.faults().forEach(any -> {
             if (any instanceof Scheduled entry
@@ -70,7 +70,7 @@ final class FaultRecords {
         times.begins(window.injectStart);
         variantsLeftOut.values().removeIf(numbers -> numbers.contains(window.planned.number()));
         segments.begins(window.planned.name(), window.fault, quorums, window.injectStart);
-        Firing firing = window.firing;
+        TriggeredFault firing = window.firing;
         long start = firing == null ? window.injectStart : firing.frozenAt().orElse(window.injectStart);
         window.index = executed.begins(window.fault, start, window.planned.hold());
         if (firing != null) {

@@ -49,7 +49,7 @@ public final class FaultSchedule {
             if (later.test(group.first())) {
                 continue;
             }
-            Generator round = then(sleep(plan.gap()), Interleaving.of(group, untilHeal, timeLimit, ahead));
+            Generator round = then(sleep(plan.gap()), FaultGroupGenerator.of(group, untilHeal, timeLimit, ahead));
             if (group.first() instanceof Scheduled scheduled) {
                 round = new NotBefore(scheduled.at().minus(ahead).toNanos(), round);
             } else {

@@ -1,6 +1,6 @@
 package dev.faultline.harness.run.fault;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
@@ -20,7 +20,8 @@ public final class FaultThread implements FaultInvoker {
     private static final Duration HEAL_TIMEOUT = Timeouts.seconds(30);
 
     private final FaultProcess process;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> Daemons.create("faults", task));
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(task -> DaemonThreads.create("faults", task));
 
     private volatile boolean used;
 

@@ -8,7 +8,7 @@ import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.fault.internal.trigger.Firing;
+import dev.faultline.harness.fault.internal.trigger.TriggeredFault;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultTraits;
@@ -38,7 +38,7 @@ final class FaultWindow {
 
     /** What started it, if a trigger did. */
     @Nullable
-    Firing firing;
+    TriggeredFault firing;
 
     @Nullable
     volatile Long injectEnd;

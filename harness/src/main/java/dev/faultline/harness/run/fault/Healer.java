@@ -32,7 +32,7 @@ final class Healer {
     private final ActiveFaults active;
     private final Triggers triggers;
     private final FaultRecords records;
-    private final Restarts restarts;
+    private final FailedRestartDetector restarts;
 
     /**
      * @param maxWait how long to wait for recovery after a group
@@ -49,7 +49,7 @@ final class Healer {
             ActiveFaults active,
             Triggers triggers,
             FaultRecords records,
-            Restarts restarts) {
+            FailedRestartDetector restarts) {
         this.field = clock.field();
         this.clock = clock;
         this.maxWait = maxWait;

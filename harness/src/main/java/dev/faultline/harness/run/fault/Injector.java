@@ -13,7 +13,7 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.kill.UnsyncedKill;
-import dev.faultline.harness.fault.internal.trigger.Firing;
+import dev.faultline.harness.fault.internal.trigger.TriggeredFault;
 import dev.faultline.harness.fault.internal.trigger.Triggers;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.system.internal.ServesOneApplication;
@@ -48,7 +48,7 @@ final class Injector {
     private final ActiveFaults active;
     private final Triggers triggers;
     private final FaultRecords records;
-    private final Pacer pacer;
+    private final FaultPacer pacer;
     private final PlanClock planClock;
     private volatile Predicate<PlanEntry> isFinal = entry -> false;
     private final Map<Integer, Supplier<String>> chosen = new ConcurrentHashMap<>();
@@ -62,7 +62,7 @@ final class Injector {
             ActiveFaults active,
             Triggers triggers,
             FaultRecords records,
-            Pacer pacer,
+            FaultPacer pacer,
             PlanClock planClock) {
         this.planClock = planClock;
         this.pacer = pacer;
@@ -97,7 +97,7 @@ final class Injector {
     }
 
     /** Lets this entry, whose nodes are chosen, take the place of the plan's entry with its number. */
-    void choose(Scheduled entry, List<String> leaders, @Nullable Firing firing) {
+    void choose(Scheduled entry, List<String> leaders, @Nullable TriggeredFault firing) {
         chosen.put(entry.number(), () -> {
             watch.check("before " + entry.name(), entry.name(), active.expectedDown(), false);
             return begin(entry, entry.fault(), leaders, firing);
@@ -144,7 +144,7 @@ final class Injector {
                 ? List.of()
                 : awaitLeaders(known ->
                         random.aim().map(aim -> aim.knowsLeaders(known)).orElse(true));
-        Placement placement = new Placement(
+        TargetChooser placement = new TargetChooser(
                 plan, nodes, leaders, quorums(), drawn -> pacer.allowsRandom(drawn) && active.supervisor.allows(drawn));
         Optional<Planned> placed = placement.place(
                 random,
@@ -185,7 +185,7 @@ final class Injector {
     }
 
     /** Nothing is inspected first, since every moment adds to the latency. The heal is followed by the usual inspection. */
-    private String injectTriggered(Firing firing) {
+    private String injectTriggered(TriggeredFault firing) {
         Scheduled entry = firing.entry();
         try {
             return triggers.confirm(firing)
@@ -196,7 +196,7 @@ final class Injector {
         }
     }
 
-    private String begin(PlanEntry planned, Fault fault, List<String> leaders, @Nullable Firing firing) {
+    private String begin(PlanEntry planned, Fault fault, List<String> leaders, @Nullable TriggeredFault firing) {
         Optional<String> conflict = active.conflict(fault);
         if (conflict.isPresent()) {
             throw new IllegalStateException(planned.name() + " (" + fault.description() + "): " + conflict.get());

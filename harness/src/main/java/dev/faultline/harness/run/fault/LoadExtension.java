@@ -141,7 +141,7 @@ public final class LoadExtension {
                 injecting = true;
                 injector.extend(end);
                 wanted.entries().forEach(entry -> tried.add(entry.number()));
-                Generator steps = Interleaving.of(wanted, injector::untilHeal, end, Duration.ZERO);
+                Generator steps = FaultGroupGenerator.of(wanted, injector::untilHeal, end, Duration.ZERO);
                 Duration before = isFinal.test(wanted.first())
                         ? Duration.ofNanos(Math.max(0, timeLimit.toNanos() - context.now()))
                         : plan.gap();

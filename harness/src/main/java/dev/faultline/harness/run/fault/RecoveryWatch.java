@@ -3,7 +3,7 @@ package dev.faultline.harness.run.fault;
 import dev.faultline.harness.client.internal.OverdueRequests;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.fault.internal.limit.Limits;
+import dev.faultline.harness.fault.internal.limit.ResourceLimitHealer;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class RecoveryWatch {
     private final Field field;
     private final List<FaultKind> plugIns;
     private final long origin;
-    private final Supervisor supervisor;
+    private final RestartSupervisor supervisor;
     private final Set<String> awaited = ConcurrentHashMap.newKeySet();
     private @Nullable Long recoveredAt;
     private String problem = "";
@@ -36,7 +36,7 @@ final class RecoveryWatch {
     private volatile boolean hurry;
 
     /** @param plugIns the plug-in kinds and kinds between tiers that the run asked for; no other plug-in may touch its cluster */
-    RecoveryWatch(Field field, List<FaultKind> plugIns, long origin, Supervisor supervisor) {
+    RecoveryWatch(Field field, List<FaultKind> plugIns, long origin, RestartSupervisor supervisor) {
         this.supervisor = supervisor;
         this.field = field;
         this.plugIns = plugIns;
@@ -104,7 +104,7 @@ final class RecoveryWatch {
      *
      * @param healedAt when the last fault was healed; null if there was none
      */
-    Recovery recover(@Nullable Long healedAt, Duration maxWait, Restarts restarts) {
+    Recovery recover(@Nullable Long healedAt, Duration maxWait, FailedRestartDetector restarts) {
         long from = healedAt != null ? healedAt : field.clock().nanos() - origin;
         List<String> left = new ArrayList<>();
         Await.until(field.clock(), maxWait, POLL, () -> {
@@ -148,7 +148,7 @@ final class RecoveryWatch {
         List<String> left = new ArrayList<>();
         try {
             if (!plugIns.isEmpty()) {
-                Limits.liftAll(field.cluster());
+                ResourceLimitHealer.liftAll(field.cluster());
             }
             plugIns.forEach(kind -> left.addAll(kind.restore(field)));
         } finally {

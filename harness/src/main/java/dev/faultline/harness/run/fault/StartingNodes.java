@@ -3,7 +3,7 @@ package dev.faultline.harness.run.fault;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Watch;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.Collection;
@@ -91,7 +91,7 @@ final class StartingNodes {
                     && starts.get(name) == start;
             start.followed = false;
         };
-        Daemons.start("start of " + name, awaitAnswer);
+        DaemonThreads.start("start of " + name, awaitAnswer);
     }
 
     private boolean answers(Node node) {

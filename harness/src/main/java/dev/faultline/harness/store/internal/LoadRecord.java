@@ -33,7 +33,7 @@ public record LoadRecord(
         List<Wait> waits,
         Map<String, Failover> failovers,
         @Nullable Double loweredRate,
-        List<Decision> decisions) {
+        List<TimingDecision> decisions) {
     /** The step of the history that waits for recovery before a closing load. The step {@code recover} ends that load. */
     public static final String RESUME = "resume";
 

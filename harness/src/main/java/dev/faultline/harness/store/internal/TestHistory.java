@@ -52,7 +52,7 @@ public final class TestHistory {
     private static final JsonMapper MAPPER = JsonMappers.forStoredFiles().build();
     private static final Logger LOG = LoggerFactory.getLogger(TestHistory.class);
 
-    private final Map<String, TestTrack> tracks = new TreeMap<>();
+    private final Map<String, SingleTestHistory> tracks = new TreeMap<>();
 
     private final int unreadableLines;
 
@@ -66,7 +66,7 @@ public final class TestHistory {
         results.forEach(result -> distinct.merge(result.key(), result, (a, b) -> a.runs() >= b.runs() ? a : b));
         distinct.values().stream()
                 .collect(Collectors.groupingBy(TestResult::test))
-                .forEach((test, all) -> tracks.put(test, TestTrack.of(test, all, SESSIONS_PER_TEST_MAX)));
+                .forEach((test, all) -> tracks.put(test, SingleTestHistory.of(test, all, SESSIONS_PER_TEST_MAX)));
     }
 
     public static Path file(Path results) {
@@ -152,7 +152,7 @@ public final class TestHistory {
     private static void rewrite(Path results, Collection<TestResult> withdrawn, int bytesMax) throws IOException {
         List<TestResult> newestFirst = read(results).tracks().stream()
                 .flatMap(track -> track.sessions().stream())
-                .sorted(Comparator.comparing(TestTrack.Session::began).reversed())
+                .sorted(Comparator.comparing(SingleTestHistory.Session::began).reversed())
                 .flatMap(session -> session.results().stream())
                 .filter(result -> withdrawn.stream().map(TestResult::key).noneMatch(result.key()::equals))
                 .toList();
@@ -173,11 +173,11 @@ public final class TestHistory {
     }
 
     /** All tests, sorted by name. */
-    public List<TestTrack> tracks() {
+    public List<SingleTestHistory> tracks() {
         return List.copyOf(tracks.values());
     }
 
-    public Optional<TestTrack> track(String test) {
+    public Optional<SingleTestHistory> track(String test) {
         return Optional.ofNullable(tracks.get(test));
     }
 }

@@ -3,7 +3,7 @@ package dev.faultline.harness.system.internal;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.util.Optional;
 
@@ -27,6 +27,6 @@ public interface ManagedProcesses {
     static Shell.Result signal(Cluster cluster, Node node, long pid, String signal) {
         return cluster instanceof ManagedProcesses managed
                 ? managed.signal(node, pid, signal)
-                : ProcessNamespaces.exec(cluster, node, "kill", signal, Long.toString(pid));
+                : HasPidNamespaces.exec(cluster, node, "kill", signal, Long.toString(pid));
     }
 }

@@ -3,7 +3,7 @@ package dev.faultline.harness.system.internal;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,7 +26,7 @@ public record PortOwners(List<Long> pids) {
                 .collect(Collectors.joining(" or "));
         String sockets = filter.isEmpty() || !service
                 ? ""
-                : ProcessNamespaces.exec(cluster, node, "ss", "-Hltnp", filter).out();
+                : HasPidNamespaces.exec(cluster, node, "ss", "-Hltnp", filter).out();
         return new PortOwners(PID.matcher(sockets)
                 .results()
                 .map(pid -> Long.valueOf(pid.group(1)))

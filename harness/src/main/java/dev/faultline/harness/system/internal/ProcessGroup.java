@@ -1,7 +1,7 @@
 package dev.faultline.harness.system.internal;
 
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -86,7 +86,7 @@ final class ProcessGroup {
                 return new String(kept, StandardCharsets.UTF_8);
             }
         });
-        Daemons.start("faultline-command-output", text);
+        DaemonThreads.start("faultline-command-output", text);
         return text;
     }
 }

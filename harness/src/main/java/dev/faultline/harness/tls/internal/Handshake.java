@@ -32,7 +32,7 @@ public record Handshake(Optional<X509Certificate> presented, Optional<String> fa
 
     private static final int TIMEOUT_MILLIS = 3000;
 
-    public static Handshake with(Node node, int port, Preamble preamble, ClientTls tls) {
+    public static Handshake with(Node node, int port, StartTlsPreamble preamble, ClientTls tls) {
         Recorder trust = new Recorder(tls.trust(node));
         InetSocketAddress address = node.fromHere(port);
         try (Socket plain = new Socket()) {
@@ -55,16 +55,16 @@ public record Handshake(Optional<X509Certificate> presented, Optional<String> fa
     }
 
     /** Whether it completed with this certificate. */
-    public boolean accepted(Issued issued) {
+    public boolean accepted(IssuedCertificate issued) {
         return shows(issued) && failure.isEmpty();
     }
 
     /** Whether it failed because this certificate has expired. */
-    public boolean rejectedAsExpired(Issued issued) {
+    public boolean rejectedAsExpired(IssuedCertificate issued) {
         return shows(issued) && expired;
     }
 
-    private boolean shows(Issued issued) {
+    private boolean shows(IssuedCertificate issued) {
         return presented.filter(issued.certificate()::equals).isPresent();
     }
 

@@ -17,7 +17,7 @@ public interface NodeCertificates {
     }
 
     /** Issues a certificate with another key for the node, and replaces the node's files. */
-    Issued install(Node node, Cluster cluster, Instant notAfter);
+    IssuedCertificate install(Node node, Cluster cluster, Instant notAfter);
 
     /** Makes the running server read its files again. Some servers do that at each handshake. */
     default void reload(Node node, Cluster cluster) {}
@@ -35,8 +35,8 @@ public interface NodeCertificates {
     /** The ports on which the node presents its certificate; empty if it has none. */
     List<Integer> ports(String node);
 
-    default Preamble preamble(String node) {
-        return Preamble.NONE;
+    default StartTlsPreamble preamble(String node) {
+        return StartTlsPreamble.NONE;
     }
 
     /** Settings that trust the authority and present a certificate from it. */

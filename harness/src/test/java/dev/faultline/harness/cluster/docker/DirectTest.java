@@ -38,7 +38,7 @@ class DirectTest {
         ProxySelector.setDefault(new Everything());
         try (FakeEngine node = new FakeEngine("1.41")) {
             List<String> endpoint = List.of("127.0.0.1:" + node.port());
-            Direct.to(endpoint);
+            JvmProxyBypass.to(endpoint);
 
             assertThat(URI.create("http://" + endpoint.get(0) + "/_ping")
                             .toURL()
@@ -52,7 +52,7 @@ class DirectTest {
             assertThat(typeFor("https://example.org/")).isEqualTo(Proxy.Type.HTTP);
             assertThat(typeFor("socket://127.0.0.1:22")).isEqualTo(Proxy.Type.SOCKS);
 
-            Direct.forget(endpoint);
+            JvmProxyBypass.forget(endpoint);
             assertThat(typeFor("http://" + endpoint.get(0))).isEqualTo(Proxy.Type.HTTP);
         }
     }
@@ -60,11 +60,11 @@ class DirectTest {
     @Test
     void an_address_of_a_node_is_direct_on_every_port() {
         ProxySelector.setDefault(new Everything());
-        Direct.to(List.of("10.213.0.11"));
+        JvmProxyBypass.to(List.of("10.213.0.11"));
 
         assertThat(List.of("socket://10.213.0.11:22", "https://10.213.0.11:2379", "http://10.213.0.11:8474"))
                 .allMatch(uri -> typeFor(uri) == Proxy.Type.DIRECT);
-        Direct.forget(List.of("10.213.0.11"));
+        JvmProxyBypass.forget(List.of("10.213.0.11"));
     }
 
     private static Proxy.Type typeFor(String uri) {

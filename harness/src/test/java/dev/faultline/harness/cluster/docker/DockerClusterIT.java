@@ -47,7 +47,7 @@ class DockerClusterIT {
 
     private static long withRun(String run) {
         var client = Engine.client();
-        String label = Owner.RUN_LABEL + "=" + run;
+        String label = OwnerLabel.RUN_LABEL + "=" + run;
         return client.listContainersCmd()
                         .withShowAll(true)
                         .withLabelFilter(List.of(label))

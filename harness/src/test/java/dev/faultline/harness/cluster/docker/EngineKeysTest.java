@@ -83,8 +83,8 @@ class EngineKeysTest {
     @Test
     void an_engine_behind_tls_is_spoken_to_with_the_keys_of_the_docker_command() throws Exception {
         try (FakeEngine engine = new FakeEngine("1.44", tls())) {
-            ClientEndpoint endpoint =
-                    new ClientEndpoint("default", "tcp://127.0.0.1:" + engine.port(), Optional.of(keys));
+            DockerCliEndpoint endpoint =
+                    new DockerCliEndpoint("default", "tcp://127.0.0.1:" + engine.port(), Optional.of(keys));
 
             assertThat(Engine.refusal(endpoint, Optional.empty())).isEmpty();
             DockerClient client = Engine.connect(List.of(endpoint.address()));

@@ -89,8 +89,8 @@ class EngineTest {
                 """);
         assertThat(command.toFile().setExecutable(true)).isTrue();
 
-        assertThat(ClientEndpoint.of(command.toString()))
-                .contains(new ClientEndpoint("rootless", "unix:///run/user/7/docker.sock", Optional.empty()))
+        assertThat(DockerCliEndpoint.of(command.toString()))
+                .contains(new DockerCliEndpoint("rootless", "unix:///run/user/7/docker.sock", Optional.empty()))
                 .get()
                 .hasToString("unix:///run/user/7/docker.sock (context rootless)");
     }
@@ -109,13 +109,13 @@ class EngineTest {
     }
 
     private static Optional<Path> keys(String line, Map<String, String> environment) {
-        return ClientEndpoint.parse(line, environment).orElseThrow().keys();
+        return DockerCliEndpoint.parse(line, environment).orElseThrow().keys();
     }
 
     @Test
     void a_socket_may_have_blanks_in_its_path() {
-        ClientEndpoint endpoint =
-                new ClientEndpoint("mine", "unix:///Volumes/My Disk/me/docker.sock", Optional.empty());
+        DockerCliEndpoint endpoint =
+                new DockerCliEndpoint("mine", "unix:///Volumes/My Disk/me/docker.sock", Optional.empty());
 
         assertThat(endpoint.address().uri().getPath()).isEqualTo("/Volumes/My Disk/me/docker.sock");
         assertThat(Engine.refusal(endpoint, Optional.empty())).isEmpty();
@@ -123,9 +123,9 @@ class EngineTest {
 
     @Test
     void a_command_that_knows_no_contexts_or_is_not_there_tells_nothing() {
-        assertThat(ClientEndpoint.of("false")).isEmpty();
-        assertThat(ClientEndpoint.of(folder.resolve("nowhere").toString())).isEmpty();
-        assertThat(ClientEndpoint.parse("Error: unrecognized command", Map.of()))
+        assertThat(DockerCliEndpoint.of("false")).isEmpty();
+        assertThat(DockerCliEndpoint.of(folder.resolve("nowhere").toString())).isEmpty();
+        assertThat(DockerCliEndpoint.parse("Error: unrecognized command", Map.of()))
                 .isEmpty();
     }
 
@@ -142,12 +142,13 @@ class EngineTest {
                 .asString()
                 .contains("which is another machine")
                 .contains("FAULTLINE_REACH=addresses");
-        ClientEndpoint routed = new ClientEndpoint("mine", "tcp://192.0.2.1:2375", Optional.empty());
-        assertThat(Engine.refusal(routed, Optional.of(Access.ADDRESSES))).isEmpty();
+        DockerCliEndpoint routed = new DockerCliEndpoint("mine", "tcp://192.0.2.1:2375", Optional.empty());
+        assertThat(Engine.refusal(routed, Optional.of(NodeAccessMode.ADDRESSES)))
+                .isEmpty();
     }
 
     private static Optional<String> refusal(String host) {
-        return Engine.refusal(new ClientEndpoint("mine", host, Optional.empty()), Optional.empty());
+        return Engine.refusal(new DockerCliEndpoint("mine", host, Optional.empty()), Optional.empty());
     }
 
     @Test
@@ -156,11 +157,14 @@ class EngineTest {
         Properties ports = new Properties();
         ports.setProperty("faultline.reach", "ports");
 
-        assertThat(Access.forced(none, Map.of())).isEmpty();
-        assertThat(Access.forced(none, Map.of("FAULTLINE_REACH", "auto"))).isEmpty();
-        assertThat(Access.forced(none, Map.of("FAULTLINE_REACH", "addresses"))).contains(Access.ADDRESSES);
-        assertThat(Access.forced(ports, Map.of("FAULTLINE_REACH", "addresses"))).contains(Access.PORTS);
-        assertThatThrownBy(() -> Access.forced(none, Map.of("FAULTLINE_REACH", "port")))
+        assertThat(NodeAccessMode.forced(none, Map.of())).isEmpty();
+        assertThat(NodeAccessMode.forced(none, Map.of("FAULTLINE_REACH", "auto")))
+                .isEmpty();
+        assertThat(NodeAccessMode.forced(none, Map.of("FAULTLINE_REACH", "addresses")))
+                .contains(NodeAccessMode.ADDRESSES);
+        assertThat(NodeAccessMode.forced(ports, Map.of("FAULTLINE_REACH", "addresses")))
+                .contains(NodeAccessMode.PORTS);
+        assertThatThrownBy(() -> NodeAccessMode.forced(none, Map.of("FAULTLINE_REACH", "port")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("FAULTLINE_REACH: must be auto, addresses or ports, not port");
     }

@@ -57,14 +57,14 @@ class GuestImagesTest {
 
     @Test
     void a_cluster_removes_its_tags_when_it_closes() {
-        Containers containers = new Containers(
+        ClusterContainers containers = new ClusterContainers(
                 client,
                 new Images("node", "toxiproxy"),
-                Owner.current(),
+                OwnerLabel.current(),
                 "run",
                 false,
                 node -> HostSettings.PLAIN,
-                Optional.of(Access.ADDRESSES));
+                Optional.of(NodeAccessMode.ADDRESSES));
         containers.guestImages().of("db");
         containers.close();
 
@@ -72,14 +72,14 @@ class GuestImagesTest {
                 .singleElement()
                 .asString()
                 .startsWith("DELETE /images/faultline/run:faultline-"
-                        + Owner.current().pid() + "-");
+                        + OwnerLabel.current().pid() + "-");
     }
 
     @Test
     void the_sweep_removes_the_tags_of_dead_clusters_only() {
-        Owner living = Owner.current();
-        Owner dead = new Owner(living.pid(), living.start() + 1, living.boot(), living.namespace());
-        String network = "{\"Id\": \"%1$s\", \"Name\": \"%1$s\", \"Labels\": {\"" + Owner.LABEL + "\": \"%2$s\"}}";
+        OwnerLabel living = OwnerLabel.current();
+        OwnerLabel dead = new OwnerLabel(living.pid(), living.start() + 1, living.boot(), living.namespace());
+        String network = "{\"Id\": \"%1$s\", \"Name\": \"%1$s\", \"Labels\": {\"" + OwnerLabel.LABEL + "\": \"%2$s\"}}";
         engine.on(
                         "GET /networks",
                         200,

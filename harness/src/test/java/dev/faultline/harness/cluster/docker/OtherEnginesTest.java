@@ -42,16 +42,17 @@ class OtherEnginesTest {
         engine.close();
     }
 
-    private Containers containers(Optional<Access> forced, boolean disks) {
+    private ClusterContainers containers(Optional<NodeAccessMode> forced, boolean disks) {
         DockerClient client = Engine.connect(List.of(engine.address()));
-        return new Containers(client, IMAGES, Owner.current(), "run", disks, node -> HostSettings.PLAIN, forced);
+        return new ClusterContainers(
+                client, IMAGES, OwnerLabel.current(), "run", disks, node -> HostSettings.PLAIN, forced);
     }
 
     @Test
     void where_a_network_is_not_this_machines_and_a_published_port_answers_nodes_are_reached_by_ports() {
         engine.publishing(8474, engine.port());
 
-        assertThat(containers(Optional.empty(), false).access()).isEqualTo(Access.PORTS);
+        assertThat(containers(Optional.empty(), false).access()).isEqualTo(NodeAccessMode.PORTS);
         assertThat(engine.requests)
                 .filteredOn(request -> request.startsWith("POST /containers/create"))
                 .isNotEmpty()
@@ -60,8 +61,8 @@ class OtherEnginesTest {
 
     @Test
     void a_port_that_the_engine_assigns_after_the_start_is_awaited() {
-        AccessTrial trial =
-                new AccessTrial(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), new StagedClock());
+        NodeAccessProbe trial =
+                new NodeAccessProbe(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), new StagedClock());
         engine.publishing(8474, engine.port());
         for (String early : List.of(
                 "null",
@@ -73,7 +74,7 @@ class OtherEnginesTest {
                     "GET /containers/container/json",
                     200,
                     ("{'NetworkSettings': {'Ports': " + early + "}}").replace('\'', '"'));
-            assertThat(trial.on("network", "192.0.2.1")).as(early).isEqualTo(Access.PORTS);
+            assertThat(trial.on("network", "192.0.2.1")).as(early).isEqualTo(NodeAccessMode.PORTS);
         }
         engine.publishing(8474, 0);
         assertThatThrownBy(() -> trial.on("network", "192.0.2.1"))
@@ -87,8 +88,8 @@ class OtherEnginesTest {
             nobody = gone.port();
         }
         engine.publishing(8474, nobody);
-        AccessTrial trial =
-                new AccessTrial(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), new StagedClock());
+        NodeAccessProbe trial =
+                new NodeAccessProbe(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), new StagedClock());
 
         assertThatThrownBy(() -> trial.on("network", "192.0.2.1"))
                 .isInstanceOf(ProviderException.class)
@@ -105,9 +106,10 @@ class OtherEnginesTest {
             Thread forwarding = new Thread(() -> forward(forwarder, () -> clock.peek() >= forwarded));
             forwarding.setDaemon(true);
             forwarding.start();
-            AccessTrial trial = new AccessTrial(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), clock);
+            NodeAccessProbe trial =
+                    new NodeAccessProbe(Engine.connect(List.of(engine.address())), IMAGES, Map.of(), clock);
 
-            assertThat(trial.on("network", "192.0.2.1")).isEqualTo(Access.PORTS);
+            assertThat(trial.on("network", "192.0.2.1")).isEqualTo(NodeAccessMode.PORTS);
         }
     }
 
@@ -134,7 +136,7 @@ class OtherEnginesTest {
             engine.requests.clear();
             engine.onFirst("POST /networks/create", 500, "{\"message\": \"" + words + "\"}");
 
-            containers(Optional.of(Access.ADDRESSES), false);
+            containers(Optional.of(NodeAccessMode.ADDRESSES), false);
 
             assertThat(engine.requests)
                     .filteredOn(request -> request.startsWith("POST /networks/create"))
@@ -162,10 +164,10 @@ class OtherEnginesTest {
                         + " which must be removed before it: proxy: container already exists\"}");
         engine.on("DELETE /containers/stuck", 500, "{\"message\": \"no\\nway\"}");
 
-        assertThat(Removal.remove(
+        assertThat(ResourceRemover.remove(
                         Engine.connect(List.of(engine.address())),
                         Stream.of("node", "proxy", "stuck")
-                                .map(id -> new Removal.Resource(id, id))
+                                .map(id -> new ResourceRemover.Resource(id, id))
                                 .toList(),
                         List.of()))
                 .containsExactly("stuck: no way");
@@ -268,7 +270,7 @@ class OtherEnginesTest {
                 "{\"message\": \"error gathering device information while adding custom device \\\"/dev/fuse\\\": no"
                         + " such file\"}");
 
-        Containers containers = containers(Optional.of(Access.ADDRESSES), true);
+        ClusterContainers containers = containers(Optional.of(NodeAccessMode.ADDRESSES), true);
 
         PublishedPorts ports = new PublishedPorts(ProxiedNetwork.published(Ports.client(2379)));
         assertThatThrownBy(() -> containers.start("n1", "10.213.0.11", ports, KEY, KEY))

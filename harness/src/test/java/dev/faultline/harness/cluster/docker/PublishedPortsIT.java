@@ -24,12 +24,12 @@ class PublishedPortsIT {
 
     @BeforeEach
     void force() {
-        System.setProperty(Access.PROPERTY, "ports");
+        System.setProperty(NodeAccessMode.PROPERTY, "ports");
     }
 
     @AfterEach
     void forget() {
-        System.clearProperty(Access.PROPERTY);
+        System.clearProperty(NodeAccessMode.PROPERTY);
     }
 
     @Test
@@ -64,10 +64,10 @@ class PublishedPortsIT {
     /** A subnet that is kept for documentation is on no machine, as those of a virtual machine's engine are not on this one. */
     @Test
     void a_network_elsewhere_is_found_to_need_ports_by_one_that_answers() {
-        AccessTrial trial = new AccessTrial(
-                Engine.client(), Containerized.images(), Owner.current().labels("trial"), Clock.system());
+        NodeAccessProbe trial = new NodeAccessProbe(
+                Engine.client(), Containerized.images(), OwnerLabel.current().labels("trial"), Clock.system());
 
-        assertThat(trial.on("bridge", "192.0.2.1")).isEqualTo(Access.PORTS);
+        assertThat(trial.on("bridge", "192.0.2.1")).isEqualTo(NodeAccessMode.PORTS);
         assertThat(Engine.client()
                         .listContainersCmd()
                         .withShowAll(true)

@@ -31,7 +31,7 @@ class SubnetTest {
     @Test
     void addresses_are_fixed_by_number() {
         Subnet subnet = Subnet.parse("10.213.7.0/24");
-        assertThat(new Addresses(subnet, Addressing.ANY).gateway()).isEqualTo("10.213.7.1");
+        assertThat(new AddressAllocator(subnet, Addressing.ANY).gateway()).isEqualTo("10.213.7.1");
         assertThat(subnet.node(1)).isEqualTo("10.213.7.11");
         assertThat(subnet.node(244)).isEqualTo("10.213.7.254");
         assertThatIllegalArgumentException().isThrownBy(() -> subnet.node(245));

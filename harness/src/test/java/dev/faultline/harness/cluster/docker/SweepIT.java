@@ -16,7 +16,7 @@ class SweepIT {
     void the_sweep_takes_what_a_dead_owner_left_and_leaves_the_living_alone(Cluster shared)
             throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sleep", "600").start();
-        Owner other = Owner.of(process.pid());
+        OwnerLabel other = OwnerLabel.of(process.pid());
         try (Cluster left = Containerized.provider().provideFor(other, "left-behind", 1, Containerized.PORTS)) {
             Guests.of(left).start(left.node("n1"), Containerized::nodeImage);
             String prefix = "faultline-" + process.pid() + "-";
@@ -36,7 +36,7 @@ class SweepIT {
 
     private static int remaining(String run) {
         DockerClient client = Engine.client();
-        List<String> label = List.of(Owner.RUN_LABEL + "=" + run);
+        List<String> label = List.of(OwnerLabel.RUN_LABEL + "=" + run);
         return client.listContainersCmd()
                         .withShowAll(true)
                         .withLabelFilter(label)

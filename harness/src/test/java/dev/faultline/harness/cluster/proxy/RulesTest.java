@@ -11,7 +11,7 @@ class RulesTest {
 
     @Test
     void our_chains_come_first_in_nat_and_mangle() {
-        assertThat(Rules.chains()).isEqualTo("""
+        assertThat(IptablesRules.chains()).isEqualTo("""
             *nat
             :FAULTLINE_PEERS - [0:0]
             :FAULTLINE_CLIENTS - [0:0]
@@ -32,7 +32,7 @@ class RulesTest {
     @Test
     void clients_and_peers_are_led_to_proxies_and_the_proxy_itself_is_not() {
         plan.addPeer("n2", "10.0.0.12");
-        assertThat(Rules.redirects(plan.specs(), "10.0.0.1")).isEqualTo("""
+        assertThat(IptablesRules.redirects(plan.specs(), "10.0.0.1")).isEqualTo("""
             *nat
             -A FAULTLINE_CLIENTS -s 10.0.0.1 -p tcp --dport 2379 -j REDIRECT --to-ports 20001
             -A FAULTLINE_CLIENTS -s 10.0.0.1 -p tcp --dport 7471 -j REDIRECT --to-ports 20002
@@ -44,25 +44,27 @@ class RulesTest {
 
     @Test
     void a_cut_names_only_the_peer() {
-        List<Rules.Drop> drops = List.of(new Rules.Drop(true, "10.0.0.12"), new Rules.Drop(false, "10.0.0.13"));
-        assertThat(Rules.cut(drops)).isEqualTo("""
+        List<IptablesRules.Drop> drops =
+                List.of(new IptablesRules.Drop(true, "10.0.0.12"), new IptablesRules.Drop(false, "10.0.0.13"));
+        assertThat(IptablesRules.cut(drops)).isEqualTo("""
             *mangle
             -A FAULTLINE_OUT -d 10.0.0.12 -j DROP
             -A FAULTLINE_IN -s 10.0.0.13 -j DROP
             COMMIT
             """);
-        assertThat(Rules.mend(drops)).isEqualTo(Rules.cut(drops).replace("-A ", "-D "));
+        assertThat(IptablesRules.mend(drops)).isEqualTo(IptablesRules.cut(drops).replace("-A ", "-D "));
     }
 
     @Test
     void losses_take_the_place_of_those_there_were_in_one_go() {
-        assertThat(Rules.losses(List.of(new Rules.Loss("10.0.0.12", 0.3)))).isEqualTo("""
+        assertThat(IptablesRules.losses(List.of(new IptablesRules.Loss("10.0.0.12", 0.3))))
+                .isEqualTo("""
             *mangle
             -F FAULTLINE_LOSS
             -A FAULTLINE_LOSS -s 10.0.0.12 -m statistic --mode random --probability 0.300000 -j DROP
             COMMIT
             """);
-        assertThat(Rules.losses(List.of())).isEqualTo("*mangle\n-F FAULTLINE_LOSS\nCOMMIT\n");
-        assertThat(Rules.mendAll()).contains("-F FAULTLINE_LOSS\n");
+        assertThat(IptablesRules.losses(List.of())).isEqualTo("*mangle\n-F FAULTLINE_LOSS\nCOMMIT\n");
+        assertThat(IptablesRules.mendAll()).contains("-F FAULTLINE_LOSS\n");
     }
 }

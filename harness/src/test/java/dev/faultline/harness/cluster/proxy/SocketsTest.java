@@ -36,8 +36,8 @@ class SocketsTest {
     @Test
     void ipv4_in_ipv6_is_ipv4() {
         String mapped = "0 0 [::ffff:10.0.0.11]:40000 [::ffff:10.0.0.12]:2380 uid:1000 ino:1 sk:1\n";
-        assertThat(Sockets.parse(mapped))
-                .containsExactly(new Sockets.Socket("10.0.0.11", 40000, "10.0.0.12", 2380, 1000));
+        assertThat(EstablishedSockets.parse(mapped))
+                .containsExactly(new EstablishedSockets.Socket("10.0.0.11", 40000, "10.0.0.12", 2380, 1000));
         assertThat(bypasses(mapped + ITS_PROXY)).isEmpty();
     }
 
@@ -49,13 +49,15 @@ class SocketsTest {
 
     @Test
     void a_reset_hits_the_proxys_ends_of_a_connection_and_not_the_systems() {
-        assertThat(Sockets.proxyEnds(Sockets.parse(ROOTS + ITS_PROXY + PROXY_TO_PEER + SSH), specs))
+        assertThat(EstablishedSockets.proxyEnds(
+                        EstablishedSockets.parse(ROOTS + ITS_PROXY + PROXY_TO_PEER + SSH), specs))
                 .isEqualTo("( sport = :%d and dport = :40000 ) or ( sport = :40001 and dport = :2380 )"
                         .formatted(specs.get(0).listen()));
-        assertThat(Sockets.proxyEnds(Sockets.parse(ROOTS + SSH), specs)).isEmpty();
+        assertThat(EstablishedSockets.proxyEnds(EstablishedSockets.parse(ROOTS + SSH), specs))
+                .isEmpty();
     }
 
-    private Set<Sockets.Socket> bypasses(String listed) {
-        return Sockets.bypasses(Sockets.parse(listed), specs);
+    private Set<EstablishedSockets.Socket> bypasses(String listed) {
+        return EstablishedSockets.bypasses(EstablishedSockets.parse(listed), specs);
     }
 }

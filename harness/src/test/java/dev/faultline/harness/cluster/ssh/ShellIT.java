@@ -106,7 +106,7 @@ class ShellIT {
     @Test
     void output_is_kept_up_to_a_bound() {
         String out = shell.script("head -c 10000000 /dev/zero | tr '\\0' x").orThrow();
-        assertThat(out).hasSizeLessThan(Capture.BYTES_MAX + 100).endsWith("[truncated: more than 8388608 bytes]");
+        assertThat(out).hasSizeLessThan(BoundedOutput.BYTES_MAX + 100).endsWith("[truncated: more than 8388608 bytes]");
     }
 
     @Test

@@ -2,14 +2,14 @@ package dev.faultline.harness.fault.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.fault.internal.trap.Loss;
+import dev.faultline.harness.fault.internal.trap.LostData;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LossTest {
     @Test
     void what_the_disk_says_it_discarded_is_added_up() {
-        Loss loss = Loss.parse("""
+        LostData loss = LostData.parse("""
                 torn\t/db\t20480\t4096\t1536
                 bytes\t/wal\t71\t96\t1\t64\t0\t0\t0\t160\t64
                 name\t/old\tremoval
@@ -21,7 +21,7 @@ class LossTest {
                 "wal: kept nothing, dropped 96 bytes at 64, size 64 instead of 160",
                 "new: its creation was undone",
                 "old: its removal was undone");
-        assertThat(loss).isEqualTo(new Loss(8288, 579, 2, 2, 1536, 4096, details));
+        assertThat(loss).isEqualTo(new LostData(8288, 579, 2, 2, 1536, 4096, details));
         assertThat(loss.numbers()).containsEntry("files", details);
         assertThat(loss.toString()).contains(details.subList(0, 3)).endsWith("; and 1 more]");
         assertThat(loss.any()).isTrue();
@@ -30,9 +30,9 @@ class LossTest {
 
     @Test
     void what_reads_as_before_is_no_loss() {
-        Loss loss = Loss.parse("bytes\t/wal\t0\t96\t1\t0\t0\t0\t0\t96\t96\n");
+        LostData loss = LostData.parse("bytes\t/wal\t0\t96\t1\t0\t0\t0\t0\t96\t96\n");
         assertThat(loss.any()).isFalse();
         assertThat(loss.torn()).isFalse();
-        assertThat(Loss.parse("")).isEqualTo(Loss.NONE);
+        assertThat(LostData.parse("")).isEqualTo(LostData.NONE);
     }
 }

@@ -27,13 +27,13 @@ class ControlGroupTest {
         return Files.writeString(path, text);
     }
 
-    private ControlGroup look() throws IOException, InterruptedException {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", ControlGroup.LOOK);
+    private CgroupCounters look() throws IOException, InterruptedException {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", CgroupCounters.LOOK);
         shell.environment().merge("PATH", folder.resolve("bin").toString(), (path, ours) -> ours + ":" + path);
         Process process = shell.redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
-        return ControlGroup.parse(said);
+        return CgroupCounters.parse(said);
     }
 
     @Test
@@ -46,7 +46,7 @@ class ControlGroupTest {
                 "group/memory/memory.stat",
                 "cache 5\nrss 1\ntotal_rss 7000000\ntotal_shmem 3000000000\ntotal_workingset_refault 4\n");
 
-        assertThat(look()).isEqualTo(new ControlGroup(3, 5, 7, 9_000_000_000L, 3_008_000_000L, 4));
+        assertThat(look()).isEqualTo(new CgroupCounters(3, 5, 7, 9_000_000_000L, 3_008_000_000L, 4));
     }
 
     @Test
@@ -58,6 +58,6 @@ class ControlGroupTest {
                 "anon 7000000\nfile 5\nkernel 9\nkernel_stack 500000\npagetables 500000\nshmem 3000000000\n"
                         + "workingset_refault_anon 1\nworkingset_refault_file 4\n");
 
-        assertThat(look()).isEqualTo(new ControlGroup(3, 5_000, 7_000, Long.MAX_VALUE, 3_008_000_000L, 4));
+        assertThat(look()).isEqualTo(new CgroupCounters(3, 5_000, 7_000, Long.MAX_VALUE, 3_008_000_000L, 4));
     }
 }

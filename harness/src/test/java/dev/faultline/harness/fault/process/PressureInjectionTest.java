@@ -91,17 +91,17 @@ class PressureInjectionTest {
 
     @Test
     void both_versions_of_the_kernels_interface_are_read() {
-        ControlGroup first = ControlGroup.parse(
+        CgroupCounters first = CgroupCounters.parse(
                 "cpu.nr_throttled 3\ncpu.throttled_time 5000000\nused 700\nlimit 64\nheld 9\nrefaulted 2");
-        ControlGroup second = ControlGroup.parse(
+        CgroupCounters second = CgroupCounters.parse(
                 "cpu.usage_usec 7\ncpu.nr_throttled 3\ncpu.throttled_usec 5000\nlimit max\nheld 9\nrefaulted 2");
-        assertThat(first).isEqualTo(new ControlGroup(3, 5_000_000, 700, 64, 9, 2));
-        assertThat(second).isEqualTo(new ControlGroup(3, 5_000_000, 7_000, Long.MAX_VALUE, 9, 2));
+        assertThat(first).isEqualTo(new CgroupCounters(3, 5_000_000, 700, 64, 9, 2));
+        assertThat(second).isEqualTo(new CgroupCounters(3, 5_000_000, 7_000, Long.MAX_VALUE, 9, 2));
     }
 
     @Test
     void a_count_that_the_kernel_does_not_give_is_no_zero() {
-        assertThatThrownBy(() -> ControlGroup.parse("cpu.nr_throttled 3\nused 700"))
+        assertThatThrownBy(() -> CgroupCounters.parse("cpu.nr_throttled 3\nused 700"))
                 .hasMessageContaining("does not report cpu.throttled_time");
     }
 

@@ -76,7 +76,7 @@ class ObservationTest {
     @Test
     void a_node_that_cannot_be_asked_leaves_a_gap_and_is_asked_again() {
         AtomicInteger asked = new AtomicInteger();
-        Repeated repeated = new Repeated("test", Duration.ofMillis(1), clock, () -> {
+        PeriodicTask repeated = new PeriodicTask("test", Duration.ofMillis(1), clock, () -> {
             if (asked.incrementAndGet() == 1) {
                 throw new IllegalStateException("connection lost");
             }
@@ -106,7 +106,7 @@ class ObservationTest {
         TellsRole system = node -> seen.next();
         Path file = path.resolve("roles.jsonl");
         try (JsonLines out = new JsonLines(file)) {
-            Runnable look = new Roles(out).of(cluster.node("n1"), system, now::incrementAndGet);
+            Runnable look = new RolePoller(out).of(cluster.node("n1"), system, now::incrementAndGet);
             while (seen.hasNext()) {
                 look.run();
             }

@@ -66,7 +66,7 @@ class SampleScriptTest {
     }
 
     private static Map<String, Double> second(String printed) {
-        List<Reading> readings = SampleScript.parse(printed, 41);
+        List<ResourceSample> readings = SampleScript.parse(printed, 41);
         assertThat(readings).hasSize(2);
         return readings.get(1).since(readings.get(0));
     }
@@ -124,7 +124,7 @@ class SampleScriptTest {
 
     @Test
     void the_first_reading_has_no_rates_and_a_counter_that_went_back_has_none_either() {
-        List<Reading> readings = SampleScript.parse(
+        List<ResourceSample> readings = SampleScript.parse(
                 version1(1_000_000_000L, 500, 500, 100, 100) + "\n" + version1(2_000_000_000L, 0, 0, 0, 0), 41);
         assertThat(readings.get(0).since(null)).containsKey("memoryBytes").doesNotContainKey("cpuUserCores");
         assertThat(readings.get(1).since(readings.get(0)))
@@ -134,7 +134,7 @@ class SampleScriptTest {
 
     @Test
     void another_process_in_the_place_of_the_first_has_counters_of_its_own() {
-        Reading before =
+        ResourceSample before =
                 SampleScript.parse(version1(1_000_000_000L, 0, 0, 0, 0), 41).get(0);
         String restarted = version1(2_000_000_000L, 0, 0, 1000, 1000).replace("/proc/41/", "/proc/52/");
         assertThat(SampleScript.parse(restarted, 52).get(0).since(before))

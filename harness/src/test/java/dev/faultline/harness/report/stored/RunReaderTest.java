@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.HistoryWriter;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
@@ -48,7 +48,7 @@ class RunReaderTest {
         assertThat(RunReader.read(folder).replyNames()).contains("failed").doesNotContain("refused");
 
         Files.writeString(folder.metrics(), metrics.formatted(", \"answers\": [\"full\"]"));
-        assertThat(RunReader.read(folder).replies().apply(0)).isEqualTo(Reply.ANSWERED);
+        assertThat(RunReader.read(folder).replies().apply(0)).isEqualTo(ReplyCategory.ANSWERED);
     }
 
     @Test

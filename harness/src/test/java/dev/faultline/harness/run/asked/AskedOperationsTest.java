@@ -29,7 +29,7 @@ class AskedOperationsTest {
                 List.of(at(0, 0, "a"), at(3, 0, "b"), at(4, 1, "c"), at(30, 1, "e"), at(5, 0, "d"));
         assertThat(Rehearsal.with(2)
                         .eachTakes(Duration.ofMillis(10))
-                        .run(AtTheirTimes.of(asked))
+                        .run(ScriptedGenerator.of(asked))
                         .timed())
                 .containsExactly("0 a", "4 c", "10 b", "20 d", "30 e");
     }
@@ -45,15 +45,15 @@ class AskedOperationsTest {
                                 new Operation("txn", List.of(Arrays.asList(Keyword.of("r"), 1L, null))))),
                 List.of(at(0, 2, "read")));
         Path file = folder.resolve("asked.json");
-        AskedFile.write(file, List.of(), asked);
-        assertThat(AskedFile.read(file, 5)).contains(asked);
-        assertThatThrownBy(() -> AskedFile.read(file, 4))
+        ScriptedOperationsFile.write(file, List.of(), asked);
+        assertThat(ScriptedOperationsFile.read(file, 5)).contains(asked);
+        assertThatThrownBy(() -> ScriptedOperationsFile.read(file, 4))
                 .hasMessageContaining("operations[0].client: must be a whole number, 0 to 3, not 4");
     }
 
     @Test
     void a_schedule_of_faults_only_asks_for_none() throws IOException {
         Path file = Files.writeString(folder.resolve("schedule.json"), "{\"version\": 1, \"faults\": []}");
-        assertThat(AskedFile.read(file, 1)).isEmpty();
+        assertThat(ScriptedOperationsFile.read(file, 1)).isEmpty();
     }
 }

@@ -28,8 +28,8 @@ class GrowingFileTest {
     private List<String> behind = List.of();
     private int lastWritten;
 
-    private GrowingFile<Entry> grownBy(int changes) {
-        GrowingFile<Entry> file = new GrowingFile<>(folder.resolve("grown"), (path, some) -> {
+    private IncrementalJsonFile<Entry> grownBy(int changes) {
+        IncrementalJsonFile<Entry> file = new IncrementalJsonFile<>(folder.resolve("grown"), (path, some) -> {
             lastWritten = some.size();
             Json.write(path, new Whole(some, behind));
         });
@@ -37,7 +37,7 @@ class GrowingFileTest {
         return file;
     }
 
-    private void change(GrowingFile<Entry> file, int times) {
+    private void change(IncrementalJsonFile<Entry> file, int times) {
         for (int i = 0; i < times; i++) {
             if (!entries.isEmpty() && dice.below(2) == 0) {
                 entries.remove(entries.size() - 1);
@@ -59,7 +59,7 @@ class GrowingFileTest {
 
     @Test
     void it_goes_on_after_it_was_finished_and_after_a_write_that_failed() throws IOException {
-        GrowingFile<Entry> file = grownBy(60);
+        IncrementalJsonFile<Entry> file = grownBy(60);
         file.finish();
         change(file, 5);
         file.finish();

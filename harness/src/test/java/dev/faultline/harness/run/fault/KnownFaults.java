@@ -53,7 +53,7 @@ public final class KnownFaults {
     }
 
     public List<Window> windows() {
-        SegmentLog log = new SegmentLog();
+        FaultSegmentLog log = new FaultSegmentLog();
         Map<Long, Runnable> events = new TreeMap<>();
         for (Entry entry : entries) {
             events.put(

@@ -13,7 +13,7 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.StagedCluster;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.fault.internal.trigger.Pace;
+import dev.faultline.harness.fault.internal.trigger.FaultPacing;
 import dev.faultline.harness.fault.network.Cut;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.fault.process.Pause;
@@ -233,8 +233,8 @@ class OverlapTest {
     @Test
     void a_restart_that_is_not_awaited_because_another_fault_is_due_does_not_claim_an_answer() {
         StartingNodes starting = new StartingNodes(cluster.field, new Watch(cluster.field));
-        Supervisor supervisor = new Supervisor(cluster.field, new RunFolder(folder), List::of, starting);
-        ActiveFaults active = new ActiveFaults(() -> List.of(isolate("n2")), Pace.USUAL, starting, supervisor);
+        RestartSupervisor supervisor = new RestartSupervisor(cluster.field, new RunFolder(folder), List::of, starting);
+        ActiveFaults active = new ActiveFaults(() -> List.of(isolate("n2")), FaultPacing.USUAL, starting, supervisor);
         Scheduled kill = new Scheduled(1, kill("n1"), Duration.ZERO, Duration.ZERO);
         OtherFaults others = active.add(new FaultWindow(kill, kill.fault(), List.of(), List.of(), 0));
         cluster.system.answers = false;

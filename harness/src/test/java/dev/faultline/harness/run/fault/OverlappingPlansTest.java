@@ -52,7 +52,7 @@ class OverlappingPlansTest {
                 continue;
             }
             List<Fault> others = List.copyOf(active.values());
-            new Placement(plan, NODES, List.of("n2"), Quorums.of(Topology.NONE, NODES, 3), any -> true)
+            new TargetChooser(plan, NODES, List.of("n2"), Quorums.of(Topology.NONE, NODES, 3), any -> true)
                     .place((Planned) step.entry(), others)
                     .ifPresent(planned -> {
                         Fault fault = planned.resolve(NODES, "n2");
@@ -115,8 +115,8 @@ class OverlappingPlansTest {
     @Test
     void a_power_failure_is_not_drawn_where_the_active_faults_leave_no_writes() {
         Planned loss = new Planned(1, Faults.named("disk").inShape("lose"), "lose", Target.ONE, GAP, new Seed(1));
-        Placement placement =
-                new Placement(FaultPlan.none(), NODES, List.of(), Quorums.of(Topology.NONE, NODES, 3), any -> true);
+        TargetChooser placement =
+                new TargetChooser(FaultPlan.none(), NODES, List.of(), Quorums.of(Topology.NONE, NODES, 3), any -> true);
         assertThat(placement.place(loss, List.of(kill("n1", "n2")))).isPresent();
         assertThat(placement.place(loss, List.of(kill("n1", "n2", "n3")))).isEmpty();
     }

@@ -25,7 +25,8 @@ class LiveJudgeTest {
     private static final Checker REGISTERS =
             Linearizability.of(CasRegister.ofNothing()).perKey();
 
-    private final LiveJudge judge = LiveJudge.of(REGISTERS, 60_000_000_000L).orElseThrow();
+    private final OnlineChecker judge =
+            OnlineChecker.of(REGISTERS, 60_000_000_000L).orElseThrow();
     private long millis;
 
     @TempDir
@@ -50,7 +51,7 @@ class LiveJudgeTest {
             done("read", "y", null, null);
         }
         Clock clock = Clock.system();
-        try (Rounds rounds = new RoundsInThread(judge, new RealScheduler(clock), file)) {
+        try (CheckScheduler rounds = new ThreadCheckScheduler(judge, new RealScheduler(clock), file)) {
             assertThat(rounds).isNotNull();
             done("read", "x", null, 1_998L);
             assertThat(Await.until(

@@ -105,7 +105,7 @@ class TestHistoryTest {
                 result("a", 3, 1, "y"),
                 result("a", 4, 1, "y", "set: lost"));
 
-        assertThat(TestHistory.read(results).track("a").orElseThrow().problems().map(TestTrack.Problem::text))
+        assertThat(TestHistory.read(results).track("a").orElseThrow().problems().map(SingleTestHistory.Problem::text))
                 .containsExactly(
                         "INVALID set: lost. Seen in 3 runs, first on 1970-01-02 (commits c1..c2, image of api x → y)."
                                 + " It returned on 1970-01-04 (commits c3..c4, same images).");

@@ -22,7 +22,7 @@ public final class Abilities {
     private final Machine machine;
 
     /** The cached results of the kernel probe, by image. */
-    private final Map<String, Map<Ability, String>> tried = new ConcurrentHashMap<>();
+    private final Map<String, Map<KernelCapability, String>> tried = new ConcurrentHashMap<>();
 
     Abilities(Machine machine) {
         this.machine = machine;
@@ -43,7 +43,7 @@ public final class Abilities {
      */
     public Map<String, String> lacking(Collection<String> kinds) {
         Map<String, String> reasons = new TreeMap<>(new EngineLimits(machine).lacking(kinds));
-        if (Arrays.stream(Ability.values()).noneMatch(ability -> ability.isNeededBy(kinds))) {
+        if (Arrays.stream(KernelCapability.values()).noneMatch(ability -> ability.isNeededBy(kinds))) {
             return reasons;
         }
         nodeImage().map(this::tried).orElseGet(this::byProcessor).forEach((ability, reason) -> {
@@ -54,16 +54,16 @@ public final class Abilities {
         return reasons;
     }
 
-    private Map<Ability, String> tried(String image) {
-        return tried.computeIfAbsent(image, name -> KernelTrial.lacks(machine, name));
+    private Map<KernelCapability, String> tried(String image) {
+        return tried.computeIfAbsent(image, name -> KernelProbe.lacks(machine, name));
     }
 
-    private Map<Ability, String> byProcessor() {
+    private Map<KernelCapability, String> byProcessor() {
         return new Docker(machine)
                 .processor()
                 .filter(processor -> !WITH_CLOCK.contains(processor))
-                .map(processor ->
-                        Map.of(Ability.CLOCK, "clock faults need x86_64 or arm64, but this machine is " + processor))
+                .map(processor -> Map.of(
+                        KernelCapability.CLOCK, "clock faults need x86_64 or arm64, but this machine is " + processor))
                 .orElse(Map.of());
     }
 
@@ -80,17 +80,19 @@ public final class Abilities {
     List<Finding> findings() {
         Optional<String> node = nodeImage();
         if (node.isEmpty()) {
-            return Arrays.stream(Ability.values()).map(Ability::untried).toList();
+            return Arrays.stream(KernelCapability.values())
+                    .map(KernelCapability::untried)
+                    .toList();
         }
         try {
-            Map<Ability, String> lacks = KernelTrial.lacks(machine, node.get());
-            return Arrays.stream(Ability.values())
+            Map<KernelCapability, String> lacks = KernelProbe.lacks(machine, node.get());
+            return Arrays.stream(KernelCapability.values())
                     .map(ability ->
                             lacks.containsKey(ability) ? ability.lacking(lacks.get(ability)) : ability.present())
                     .toList();
         } catch (ProvisioningException e) {
             String reason = String.valueOf(e.getMessage());
-            return List.of(Finding.missing("containers", reason, EngineNature.help(reason)));
+            return List.of(Finding.missing("containers", reason, EngineIdentity.help(reason)));
         }
     }
 }

@@ -11,7 +11,7 @@ record BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
     private static final String RELEASE = "bookworm";
 
     /** Returns the image's name. */
-    String ensure(Steps steps) {
+    String ensure(StepRunner steps) {
         return steps.provide("base", this::find, work -> {
             work.activity("pulling " + PUBLIC);
             return docker.pull(PUBLIC)
@@ -20,7 +20,7 @@ record BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
         });
     }
 
-    private String makeInstead(String failedPull, Steps.Work work) {
+    private String makeInstead(String failedPull, StepRunner.Work work) {
         try {
             if (!machine.run(Command.of("mmdebstrap", "--version")).ok()) {
                 installMmdebstrap(work);
@@ -38,7 +38,7 @@ record BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
                 .or(() -> Optional.of(ours()).filter(image -> docker.id(image).isPresent()));
     }
 
-    private void installMmdebstrap(Steps.Work work) {
+    private void installMmdebstrap(StepRunner.Work work) {
         if (!debian.installs()) {
             throw new ProvisioningException("mmdebstrap, which could build it, is not installed: "
                     + (debian.family()

@@ -22,7 +22,7 @@ final class Docker {
         this.machine = machine;
     }
 
-    Result run(Command command) {
+    CommandResult run(Command command) {
         return machine.run(command);
     }
 
@@ -33,20 +33,20 @@ final class Docker {
     }
 
     /** Queries the version of the daemon, not of the client. */
-    Result version() {
+    CommandResult version() {
         return run(Command.of("docker", "version", "--format", "{{.Server.Version}}")
                 .within(Duration.ofSeconds(10)));
     }
 
     /** The engine's CPU architecture as Docker and Go name it, such as {@code amd64}. */
     Optional<String> processor() {
-        Result result = run(Command.of("docker", "version", "--format", "{{.Server.Arch}}"));
+        CommandResult result = run(Command.of("docker", "version", "--format", "{{.Server.Arch}}"));
         return Optional.of(result.text()).filter(name -> result.ok() && !name.isEmpty());
     }
 
     /** The ID of a local image, or empty if it does not exist. */
     Optional<String> id(String image) {
-        Result result = run(Command.of("docker", "image", "inspect", "--format", "{{.Id}}", image));
+        CommandResult result = run(Command.of("docker", "image", "inspect", "--format", "{{.Id}}", image));
         return result.ok() ? Optional.of(result.text()) : Optional.empty();
     }
 
@@ -81,7 +81,7 @@ final class Docker {
     Optional<String> pull(String image) {
         String registry = registryOf(image);
         if (!failedRegistries.containsKey(registry)) {
-            Result result = run(Command.of("docker", "pull", image)
+            CommandResult result = run(Command.of("docker", "pull", image)
                     .within(Duration.ofMinutes(15))
                     .speakingWithin(FIRST_WORD_OF_A_REGISTRY));
             if (result.ok()) {
@@ -89,7 +89,9 @@ final class Docker {
             }
             failedRegistries.put(
                     registry,
-                    result.exit() == Result.TIMED_OUT ? registry + " did not answer in time" : result.lastLine());
+                    result.exit() == CommandResult.TIMED_OUT
+                            ? registry + " did not answer in time"
+                            : result.lastLine());
         }
         return Optional.of(image + " cannot be pulled (" + failedRegistries.get(registry) + ")");
     }
@@ -121,7 +123,7 @@ final class Docker {
 
     /** BuildKit needs the plugin buildx, and only the builder inside the engine sees the local images that ours are built on. */
     private boolean hasBuildKit() {
-        Result builder = run(Command.of("docker", "buildx", "inspect").within(Duration.ofSeconds(20)));
+        CommandResult builder = run(Command.of("docker", "buildx", "inspect").within(Duration.ofSeconds(20)));
         return builder.ok() && ENGINES_OWN_BUILDER.matcher(builder.out()).find();
     }
 }

@@ -26,8 +26,8 @@ public final class Doctor {
 
     /** Returns the findings in dependency order. Checks that need an engine are skipped if none is reachable. */
     public List<Finding> examine() {
-        List<Finding> findings = new ArrayList<>(new HostExamination(machine).findings(checkout));
-        EngineExamination engine = new EngineExamination(machine);
+        List<Finding> findings = new ArrayList<>(new HostChecks(machine).findings(checkout));
+        EngineChecks engine = new EngineChecks(machine);
         findings.addAll(engine.reachability());
         if (engine.answers()) {
             findings.addAll(engine.contents());

@@ -28,15 +28,16 @@ record EngineLimits(Machine machine) {
     }
 
     Finding finding() {
-        return lack().map(lack -> Finding.warning(NAME, lack.seen(), Ability.orAvoid(lack.advice(), FAULTS)))
+        return lack().map(lack -> Finding.warning(NAME, lack.seen(), KernelCapability.orAvoid(lack.advice(), FAULTS)))
                 .orElseGet(() -> Finding.ok(NAME, "CPU time and memory of a running container can be limited"));
     }
 
     private Optional<Finding> lack() {
-        Result groups = machine.run(Command.of("docker", "info", "--format", "{{.CPUCfsQuota}} {{.MemoryLimit}}"));
+        CommandResult groups =
+                machine.run(Command.of("docker", "info", "--format", "{{.CPUCfsQuota}} {{.MemoryLimit}}"));
         if (groups.ok() && groups.text().contains("false")) {
             boolean rootless =
-                    EngineNature.of(machine).filter(EngineNature::rootless).isPresent();
+                    EngineIdentity.of(machine).filter(EngineIdentity::rootless).isPresent();
             return Optional.of(Finding.warning(
                     NAME,
                     "the container engine has no cgroups for CPU and memory",
@@ -45,7 +46,8 @@ record EngineLimits(Machine machine) {
                             : "enable the cgroup controllers cpu and memory on its host"));
         }
         // An engine that supports the call reports that the container does not exist.
-        Result update = machine.run(Command.of("docker", "update", "--cpu-quota", "-1", "faultline-no-container"));
+        CommandResult update =
+                machine.run(Command.of("docker", "update", "--cpu-quota", "-1", "faultline-no-container"));
         String output = update.lastLine().toLowerCase(Locale.ROOT);
         return output.endsWith("not found") && !output.contains("container")
                 ? Optional.of(Finding.warning(

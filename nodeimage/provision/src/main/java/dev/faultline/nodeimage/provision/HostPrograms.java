@@ -35,7 +35,7 @@ public record HostPrograms(Path folder, String processor) {
                 machine.read(last)
                         .orElseGet(() -> cache.locked(() -> {}, () -> {
                             machine.write(folder.resolve("from"), images.node() + " " + images.toxiproxy() + "\n");
-                            Taking taking = new Taking(machine, folder);
+                            Extraction taking = new Extraction(machine, folder);
                             taking.from(images.node(), "/usr/local/bin/", OF_NODES);
                             taking.from(images.toxiproxy(), "/", List.of("toxiproxy"));
                             String processor = taking.processor(images.node());
@@ -49,7 +49,7 @@ public record HostPrograms(Path folder, String processor) {
         return id.substring(0, Math.min(12, id.length()));
     }
 
-    private record Taking(Machine machine, Path folder) {
+    private record Extraction(Machine machine, Path folder) {
 
         /** Copies the programs from a container that is created but never started. */
         void from(String image, String place, List<String> programs) {

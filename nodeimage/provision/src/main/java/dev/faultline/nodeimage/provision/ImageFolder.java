@@ -24,15 +24,15 @@ public final class ImageFolder {
 
     /** Docker copies files only from containers, so this creates one but never starts it. */
     static void copy(Machine machine, String image, String folder, Path to) {
-        Result created = machine.run(
+        CommandResult created = machine.run(
                 Command.of("docker", "create", "--entrypoint", "none", image).within(TIMEOUT));
         if (!created.ok()) {
             throw new ProvisioningException("image " + image + " cannot be read: " + created.lastLine());
         }
         String container = created.text();
-        Result copied = machine.run(Command.of("docker", "cp", container + ":" + folder + "/.", to.toString())
+        CommandResult copied = machine.run(Command.of("docker", "cp", container + ":" + folder + "/.", to.toString())
                 .within(TIMEOUT));
-        Result removed = machine.run(Command.of("docker", "rm", "--volumes", container));
+        CommandResult removed = machine.run(Command.of("docker", "rm", "--volumes", container));
         if (!copied.ok()) {
             throw new ProvisioningException(folder + " of image " + image + " cannot be read: " + copied.lastLine());
         }

@@ -106,7 +106,7 @@ public final class LocalKubernetes {
                 throw new IllegalArgumentException("--nodes: must be " + found.size() + ", as in the running cluster;"
                         + " to change it, first run: faultline provision --kubernetes --remove");
             }
-            Steps steps = new Steps(machine, progress);
+            StepRunner steps = new StepRunner(machine, progress);
             return steps.provide("kubernetes", () -> usable ? Optional.of(resume(found)) : Optional.empty(), work -> {
                 work.activity("starting the cluster " + name);
                 return create(size, image);
@@ -136,7 +136,7 @@ public final class LocalKubernetes {
                 .replace("@NODE@", controlPlane());
         String install =
                 "echo \"$0\" | kubectl apply -f - && kubectl wait --for condition=Available --timeout 3m apiservice/v1beta1.metrics.k8s.io";
-        new Steps(machine, progress).provide("metrics", Optional::empty, work -> {
+        new StepRunner(machine, progress).provide("metrics", Optional::empty, work -> {
             work.activity("starting the metrics server");
             docker("starting the metrics server", List.of("exec", controlPlane(), "sh", "-c", install, manifest));
             return "the metrics server answers";
@@ -161,7 +161,7 @@ public final class LocalKubernetes {
             Supplier<Optional<String>> loaded = () -> Optional.of(detail)
                     .filter(all -> nodes.stream()
                             .allMatch(node -> missing(node, versions).isEmpty()));
-            return new Steps(machine, progress).provide("load", loaded, work -> {
+            return new StepRunner(machine, progress).provide("load", loaded, work -> {
                 work.activity("loading images into the nodes");
                 nodes.forEach(node -> copy(missing(node, versions), node));
                 return detail;
@@ -282,7 +282,7 @@ public final class LocalKubernetes {
         String refusal = "this machine has routes to all of them";
         for (int second :
                 IntStream.range(220, 230).filter(n -> !isRouted(n, routes)).toArray()) {
-            Result result = docker.run(Command.of(
+            CommandResult result = docker.run(Command.of(
                     "docker", "network", "create", "--internal", label, "--subnet=10." + second + ".0.0/16", name));
             if (result.ok()) {
                 return "10." + second;

@@ -21,7 +21,7 @@ final class LocalMachine implements Machine {
     private static final Logger log = LoggerFactory.getLogger(LocalMachine.class);
 
     @Override
-    public Result run(Command command) {
+    public CommandResult run(Command command) {
         try {
             // Output goes to files instead of pipes, so nothing has to drain it, and a daemon that the command leaves
             // behind cannot hold a pipe open. The files are unlinked once the command starts, so they are freed even if
@@ -40,7 +40,7 @@ final class LocalMachine implements Machine {
         }
     }
 
-    private Result run(Command command, Path out, Path err, FileChannel output, FileChannel complained)
+    private CommandResult run(Command command, Path out, Path err, FileChannel output, FileChannel complained)
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command.words())
                 .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
@@ -52,7 +52,8 @@ final class LocalMachine implements Machine {
         try {
             process = builder.start();
         } catch (IOException notFound) {
-            return new Result(Result.NOT_FOUND, "", command.words().get(0) + ": not found");
+            return new CommandResult(
+                    CommandResult.NOT_FOUND, "", command.words().get(0) + ": not found");
         }
         Files.delete(out);
         Files.delete(err);
@@ -66,7 +67,8 @@ final class LocalMachine implements Machine {
         } finally {
             unhook(alongWithUs);
         }
-        Result result = new Result(ended ? process.exitValue() : Result.TIMED_OUT, text(output), text(complained));
+        CommandResult result = new CommandResult(
+                ended ? process.exitValue() : CommandResult.TIMED_OUT, text(output), text(complained));
         log.debug("{} -> {} after {} ms", command, result.exit(), (nanos() - started) / 1_000_000);
         return result;
     }

@@ -7,16 +7,16 @@ import java.util.Optional;
 /** All of provisioning's access to the operating system. Tests use a scripted implementation. */
 interface Machine {
 
-    /** Runs a command to completion. A failure is reported in {@link Result#exit}, not as an exception. */
-    Result run(Command command);
+    /** Runs a command to completion. A failure is reported in {@link CommandResult#exit}, not as an exception. */
+    CommandResult run(Command command);
 
     /**
      * Runs a command that must succeed.
      *
      * @param what the activity that the error names, such as {@code starting the Docker engine}
      */
-    default Result require(String what, Command command) {
-        Result result = run(command);
+    default CommandResult require(String what, Command command) {
+        CommandResult result = run(command);
         if (!result.ok()) {
             throw ProvisioningException.of(what, command, result);
         }

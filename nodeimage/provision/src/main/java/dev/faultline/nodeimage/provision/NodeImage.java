@@ -57,7 +57,7 @@ record NodeImage(Machine machine, Docker docker, Path scratch) {
     private static final Pattern ETCD_VERSION = Pattern.compile("etcd Version: (\\S+)");
 
     /** Builds the image if necessary and returns its name, whose tag is a hash of its inputs. */
-    String ensure(Steps steps, String base) {
+    String ensure(StepRunner steps, String base) {
         String image = "faultline/node:" + CONTEXT.hash(docker.nameAndLayers(base));
         return steps.provide(
                 "node", () -> Optional.of(image).filter(name -> docker.id(name).isPresent()), work -> {
@@ -86,7 +86,7 @@ record NodeImage(Machine machine, Docker docker, Path scratch) {
         Command ask = Command.of(
                         "docker", "run", "--rm", "--network", "none", "--entrypoint", "etcd", image, "--version")
                 .within(Duration.ofSeconds(30));
-        Result result = machine.run(ask);
+        CommandResult result = machine.run(ask);
         Matcher matcher = ETCD_VERSION.matcher(result.out());
         if (!result.ok() || !matcher.find()) {
             throw ProvisioningException.of("asking the node image for etcd's version", ask, result);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record OtherEngines(Machine machine) {
     /** The endpoint and name of the current Docker context, unless it is the default. */
     Optional<String> context() {
-        Result result = machine.run(
+        CommandResult result = machine.run(
                 Command.of("docker", "context", "inspect", "--format", "{{.Name}} {{.Endpoints.docker.Host}}"));
         String[] words = result.text().split(" ");
         return result.ok() && words.length == 2 && !words[0].equals("default")
@@ -26,7 +26,7 @@ record OtherEngines(Machine machine) {
 
     /** The name of the selected Docker context, if that context does not exist. */
     Optional<String> missingContext() {
-        Result result = machine.run(Command.of("docker", "context", "inspect"));
+        CommandResult result = machine.run(Command.of("docker", "context", "inspect"));
         Matcher missing = Pattern.compile("context \"([^\"]+)\"(?:: context not found| does not exist)")
                 .matcher(result.err());
         return !result.ok() && missing.find() ? Optional.of(missing.group(1)) : Optional.empty();

@@ -19,9 +19,9 @@ record PodmanCommand(Machine machine, String version) {
                 : Optional.empty();
     }
 
-    EngineNature nature() {
+    EngineIdentity nature() {
         String[] info = info();
-        return new EngineNature(
+        return new EngineIdentity(
                 "Podman " + version, info[1].equals("true"), info[0].replace("v", ""), info[2].equals("true"));
     }
 

@@ -58,7 +58,7 @@ public final class Provisioner {
      * @throws ProvisioningException if something cannot be provided; its message says what to do
      */
     public Images provision(Progress progress, Collection<String> systems) {
-        Steps steps = new Steps(machine, progress);
+        StepRunner steps = new StepRunner(machine, progress);
         Docker docker = new Docker(machine);
         Images common = alone(cache, progress, scratch -> provideCommon(steps, docker, scratch));
         Map<String, String> ofSystems = new LinkedHashMap<>();
@@ -105,7 +105,7 @@ public final class Provisioner {
         }
         String image = kubernetesTools(provision(progress), progress);
         String pushed = repository + image.substring(image.indexOf(':'));
-        return new Steps(machine, progress).provide("push", Optional::empty, work -> {
+        return new StepRunner(machine, progress).provide("push", Optional::empty, work -> {
             work.activity("pushing " + pushed);
             Docker docker = new Docker(machine);
             docker.name(image, pushed);
@@ -120,7 +120,7 @@ public final class Provisioner {
     }
 
     String withLayer(String layer, String node, Progress progress, String... arguments) {
-        Steps steps = new Steps(machine, progress);
+        StepRunner steps = new StepRunner(machine, progress);
         return alone(
                 cache.ofSystem(layer),
                 progress,
@@ -128,7 +128,7 @@ public final class Provisioner {
                         .ensure(steps, layer, node, List.of(arguments)));
     }
 
-    private String provideSystem(String system, String node, Steps steps, Progress progress) {
+    private String provideSystem(String system, String node, StepRunner steps, Progress progress) {
         SystemImage.requireKnown(system);
         String base = SystemImage.below(system)
                 .map(other -> provideSystem(other, node, steps, progress))
@@ -150,18 +150,18 @@ public final class Provisioner {
         return new Docker(machine).version().ok();
     }
 
-    private Images provideCommon(Steps steps, Docker docker, Path scratch) {
+    private Images provideCommon(StepRunner steps, Docker docker, Path scratch) {
         Debian debian = new Debian(machine);
         NodeImage nodeImage = new NodeImage(machine, docker, scratch);
 
-        new Engine(machine, docker, debian).ensure(steps);
+        new EngineSetup(machine, docker, debian).ensure(steps);
         PodmanCommand.of(machine).flatMap(PodmanCommand::lack).ifPresent(lack -> {
             throw new ProvisioningException(lack.seen() + ": " + lack.advice());
         });
         String base = new BaseImage(machine, docker, debian, scratch).ensure(steps);
         String node = nodeImage.ensure(steps, base);
         docker.name(node, WITH_ETCD);
-        EngineNature.requireContainers(machine, node);
+        EngineIdentity.requireContainers(machine, node);
         String toxiproxy = new ToxiproxyImage(machine, docker, scratch).ensure(steps);
 
         Map<String, String> ids = new LinkedHashMap<>();

@@ -25,8 +25,8 @@ public final class ProvisioningException extends RuntimeException {
     }
 
     /** {@code what} failed because {@code command} did. */
-    static ProvisioningException of(String what, Command command, Result result) {
-        String how = result.exit() == Result.TIMED_OUT
+    static ProvisioningException of(String what, Command command, CommandResult result) {
+        String how = result.exit() == CommandResult.TIMED_OUT
                 ? "did not finish within " + command.limit().toSeconds() + " s"
                 : "exited with code " + result.exit();
         return new ProvisioningException("%s: %s %s".formatted(what, command.brief(), how), result.lastLines(12));

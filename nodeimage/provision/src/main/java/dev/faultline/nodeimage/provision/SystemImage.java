@@ -47,12 +47,12 @@ record SystemImage(Machine machine, Docker docker, Path scratch) {
     }
 
     /** Returns the image's name, which changes with its folder and with the node image below it. */
-    String ensure(Steps steps, String system, String node) {
+    String ensure(StepRunner steps, String system, String node) {
         return ensure(steps, system, node, List.of());
     }
 
     /** @param arguments further arguments of {@code docker build}, which also change the name */
-    String ensure(Steps steps, String system, String node, List<String> arguments) {
+    String ensure(StepRunner steps, String system, String node, List<String> arguments) {
         String image = nameOf(system, docker.nameAndLayers(node) + String.join(" ", arguments));
         return steps.provide(
                 "node-" + system,

@@ -20,7 +20,7 @@ record ToxiproxyImage(Machine machine, Docker docker, Path scratch) {
     private static final Pattern GO_VERSION = Pattern.compile("go1\\.(\\d+)");
 
     /** Returns the image's name. */
-    String ensure(Steps steps) {
+    String ensure(StepRunner steps) {
         return steps.provide("toxiproxy", this::find, work -> {
             work.activity("pulling " + PUBLIC);
             return docker.pull(PUBLIC)
@@ -29,7 +29,7 @@ record ToxiproxyImage(Machine machine, Docker docker, Path scratch) {
         });
     }
 
-    private String buildInstead(String failedPull, Steps.Work work) {
+    private String buildInstead(String failedPull, StepRunner.Work work) {
         work.activity("building Toxiproxy " + VERSION);
         try {
             return build(goOrExplain());

@@ -43,7 +43,7 @@ class AbilitiesTest {
         machine.on("docker run", trial("loss no none", "disk no in a container without it"))
                 .on(
                         "docker run --rm --init --network none --cap-add NET_ADMIN --cap-add SYS_PTRACE --cap-add SYS_ADMIN",
-                        new Result(
+                        new CommandResult(
                                 127,
                                 "",
                                 "docker: Error response from daemon: error gathering device information while adding custom device"
@@ -128,7 +128,7 @@ class AbilitiesTest {
 
     @Test
     void a_trial_that_takes_too_long_names_its_limit() {
-        machine.on("docker run", new Result(Result.TIMED_OUT, "rules ok\n", ""));
+        machine.on("docker run", new CommandResult(CommandResult.TIMED_OUT, "rules ok\n", ""));
         assertThatThrownBy(() -> lacking(machine))
                 .hasMessage("testing the kernel in a container of faultline/node:2 did not finish within 60 s");
     }

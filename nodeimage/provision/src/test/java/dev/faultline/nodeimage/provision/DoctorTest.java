@@ -128,7 +128,7 @@ class DoctorTest {
 
     @Test
     void an_engine_that_runs_no_container_is_in_the_way_of_every_run_and_provisioning_would_not_help() {
-        machine.on("docker run", new Result(125, "", "docker: container-init binary not found on the host"));
+        machine.on("docker run", new CommandResult(125, "", "docker: container-init binary not found on the host"));
         assertThat(found("containers"))
                 .isEqualTo(Finding.missing(
                         "containers",

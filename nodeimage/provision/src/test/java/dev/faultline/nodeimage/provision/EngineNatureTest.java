@@ -19,7 +19,7 @@ class EngineNatureTest {
 
     private String described(String version, String info) {
         machine.on("docker version", says(version)).on("docker info", says(info));
-        return EngineNature.of(machine).orElseThrow().described();
+        return EngineIdentity.of(machine).orElseThrow().described();
     }
 
     @Test
@@ -39,7 +39,7 @@ class EngineNatureTest {
     void an_engine_that_says_little_is_named_all_the_same() {
         assertThat(described("28.2.2\n", "")).isEqualTo("Docker 28.2.2");
         machine.on("docker version", fails("Cannot connect to the Docker daemon"));
-        assertThat(EngineNature.of(machine)).isEmpty();
+        assertThat(EngineIdentity.of(machine)).isEmpty();
     }
 
     @Test
@@ -51,13 +51,13 @@ class EngineNatureTest {
                         fails("docker: Error response from daemon: container create: container-init binary not found"
                                 + " on the host: stat /usr/libexec/podman/catatonit: no such file or directory\n\n"
                                 + "Run 'docker run --help' for more information\n"));
-        assertThatThrownBy(() -> EngineNature.requireContainers(machine, NODE))
+        assertThatThrownBy(() -> EngineIdentity.requireContainers(machine, NODE))
                 .isInstanceOf(ProvisioningException.class)
                 .hasMessage(
                         "Podman 4.3.1 without root cannot run containers: docker: Error response from daemon: container create: container-init binary not found on the host: stat /usr/libexec/podman/catatonit: no such file or directory; install the package catatonit on the container engine's host");
 
         machine.on("docker run", fails("docker: crun: cgroups in hybrid mode not supported: OCI runtime error"));
-        assertThatThrownBy(() -> EngineNature.requireContainers(machine, NODE))
+        assertThatThrownBy(() -> EngineIdentity.requireContainers(machine, NODE))
                 .hasMessageEndingWith(
                         "; configure the engine to use runc instead of crun, or switch the machine to cgroup v2");
     }
@@ -65,12 +65,12 @@ class EngineNatureTest {
     @Test
     void only_an_unusual_engine_has_to_prove_that_it_runs_containers() {
         machine.on("docker version", says(PODMAN)).on("docker info", says(HOME)).on("docker run", says(""));
-        assertThatCode(() -> EngineNature.requireContainers(machine, NODE)).doesNotThrowAnyException();
+        assertThatCode(() -> EngineIdentity.requireContainers(machine, NODE)).doesNotThrowAnyException();
         assertThat(machine.lines()).last().asString().endsWith("--entrypoint true " + NODE);
 
         machine.commands.clear();
         machine.on("docker version", says(DOCKER)).on("docker info", says("2;/var/lib/docker;[name=cgroupns]\n"));
-        EngineNature.requireContainers(machine, NODE);
+        EngineIdentity.requireContainers(machine, NODE);
         assertThat(machine.lines()).noneMatch(line -> line.startsWith("docker run"));
     }
 }

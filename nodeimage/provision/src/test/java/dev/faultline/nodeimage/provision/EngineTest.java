@@ -16,13 +16,15 @@ class EngineTest {
     private static final Path SYSTEMD = Path.of("/run/systemd/system");
     private static final String INSTALLED = "sh -c command -v docker && command -v dockerd";
     private static final String START = "sh -c setsid nohup dockerd";
-    private static final Result NO_DAEMON = fails("Cannot connect to the Docker daemon. Is the docker daemon running?");
+    private static final CommandResult NO_DAEMON =
+            fails("Cannot connect to the Docker daemon. Is the docker daemon running?");
 
     private final ScriptedMachine machine = new ScriptedMachine();
     private final List<Step> steps = new ArrayList<>();
 
     private String ensure() {
-        return new Engine(machine, new Docker(machine), new Debian(machine)).ensure(new Steps(machine, steps::add));
+        return new EngineSetup(machine, new Docker(machine), new Debian(machine))
+                .ensure(new StepRunner(machine, steps::add));
     }
 
     /** No engine answers until {@code start} has been run. */

@@ -45,13 +45,13 @@ class ImagesTest {
                 .on("docker run --rm --network none --entrypoint etcd", says("etcd Version: 3.4.23\nGit SHA: none\n"));
     }
 
-    private Result appears(String image) {
+    private CommandResult appears(String image) {
         machine.on("docker image inspect --format {{.Id}} " + image, says("sha256:" + image + "\n"));
         machine.on("docker image inspect --format {{.RootFS.Layers}} " + image, says(LAYERS));
         return says("");
     }
 
-    private Result named() {
+    private CommandResult named() {
         String[] words = machine.lines().get(machine.lines().size() - 1).split(" ");
         machine.on("docker image inspect --format {{.Id}} " + words[3], says("sha256:" + words[2] + "\n"));
         return says("");
@@ -158,7 +158,7 @@ class ImagesTest {
         provision();
         String alpha = SystemImage.nameOf("alpha", nodeImage() + LAYERS);
         String beta = SystemImage.nameOf("beta", alpha + LAYERS);
-        machine.on("mvn", () -> new Result(0, "", ""));
+        machine.on("mvn", () -> new CommandResult(0, "", ""));
         machine.on("docker build --tag " + alpha, () -> appears(alpha));
         machine.on("docker build --tag " + beta + " --build-arg BASE=" + alpha, () -> appears(beta));
 
@@ -253,7 +253,7 @@ class ImagesTest {
     void a_failing_build_is_told_with_its_last_lines() {
         machine.on(
                 "docker build --tag faultline/node",
-                new Result(100, "Step 1\n\n", "E: Unable to locate package etcd\n"));
+                new CommandResult(100, "Step 1\n\n", "E: Unable to locate package etcd\n"));
 
         assertThatThrownBy(this::provision)
                 .isInstanceOfSatisfying(

@@ -13,24 +13,24 @@ class LocalMachineTest {
 
     @Test
     void output_errors_and_exit_code_come_back_apart() {
-        Result result = machine.run(
+        CommandResult result = machine.run(
                 Command.of("sh", "-c", "echo out; echo $WORD >&2; exit 3").with("WORD", "err"));
 
-        assertThat(result).isEqualTo(new Result(3, "out\n", "err\n"));
+        assertThat(result).isEqualTo(new CommandResult(3, "out\n", "err\n"));
         assertThat(result.lastLine()).isEqualTo("err");
     }
 
     @Test
     void a_program_that_is_not_there_is_a_result() {
-        assertThat(machine.run(Command.of("no-such-program-here")).exit()).isEqualTo(Result.NOT_FOUND);
+        assertThat(machine.run(Command.of("no-such-program-here")).exit()).isEqualTo(CommandResult.NOT_FOUND);
     }
 
     @Test
     void a_command_beyond_its_limit_is_killed_with_what_it_said() {
-        Result result =
+        CommandResult result =
                 machine.run(Command.of("sh", "-c", "echo begun; sleep 60").within(Duration.ofMillis(200)));
 
-        assertThat(result.exit()).isEqualTo(Result.TIMED_OUT);
+        assertThat(result.exit()).isEqualTo(CommandResult.TIMED_OUT);
         assertThat(result.text()).isEqualTo("begun");
     }
 
@@ -39,7 +39,7 @@ class LocalMachineTest {
         Command silent = Command.of("sleep", "60").speakingWithin(Duration.ofMillis(200));
         Command talking = Command.of("sh", "-c", "echo a; sleep 0.4; echo b").speakingWithin(Duration.ofMillis(200));
 
-        assertThat(machine.run(silent).exit()).isEqualTo(Result.TIMED_OUT);
+        assertThat(machine.run(silent).exit()).isEqualTo(CommandResult.TIMED_OUT);
         assertThat(machine.run(talking).out()).isEqualTo("a\nb\n");
     }
 

@@ -30,21 +30,21 @@ final class ScriptedMachine implements Machine {
     boolean root = true;
     long freeBytes = 100L << 30;
 
-    private final Map<String, Supplier<Result>> answers = new LinkedHashMap<>();
+    private final Map<String, Supplier<CommandResult>> answers = new LinkedHashMap<>();
     private long nanos;
 
-    static Result says(String out) {
-        return new Result(0, out, "");
+    static CommandResult says(String out) {
+        return new CommandResult(0, out, "");
     }
 
-    static Result fails(String err) {
-        return new Result(1, "", err);
+    static CommandResult fails(String err) {
+        return new CommandResult(1, "", err);
     }
 
     /** What the trial of the kernel says that can do everything but this. */
-    static Result trial(String... refusals) {
+    static CommandResult trial(String... refusals) {
         StringBuilder lines = new StringBuilder();
-        for (Ability ability : Ability.values()) {
+        for (KernelCapability ability : KernelCapability.values()) {
             lines.append(Stream.of(refusals)
                             .filter(line -> line.startsWith(ability.word() + " "))
                             .findFirst()
@@ -54,11 +54,11 @@ final class ScriptedMachine implements Machine {
         return says(lines.toString());
     }
 
-    ScriptedMachine on(String beginning, Result answer) {
+    ScriptedMachine on(String beginning, CommandResult answer) {
         return on(beginning, () -> answer);
     }
 
-    ScriptedMachine on(String beginning, Supplier<Result> answer) {
+    ScriptedMachine on(String beginning, Supplier<CommandResult> answer) {
         answers.put(beginning, answer);
         return this;
     }
@@ -69,14 +69,14 @@ final class ScriptedMachine implements Machine {
     }
 
     @Override
-    public Result run(Command command) {
+    public CommandResult run(Command command) {
         commands.add(command);
         String line = command.toString();
         return answers.keySet().stream()
                 .filter(line::startsWith)
                 .max((a, b) -> Integer.compare(a.length(), b.length()))
                 .map(beginning -> answers.get(beginning).get())
-                .orElseGet(() -> new Result(Result.NOT_FOUND, "", line + ": not found"));
+                .orElseGet(() -> new CommandResult(CommandResult.NOT_FOUND, "", line + ": not found"));
     }
 
     @Override

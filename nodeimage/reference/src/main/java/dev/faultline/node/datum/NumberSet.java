@@ -1,6 +1,6 @@
 package dev.faultline.node.datum;
 
-import dev.faultline.node.datum.Steps.Place;
+import dev.faultline.node.datum.DeltaEncoding.Place;
 import dev.faultline.node.wire.ByteReader;
 import dev.faultline.node.wire.ByteWriter;
 import java.util.Arrays;
@@ -9,30 +9,30 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable set of longs. Sets of thousands of elements grow one element at a time, and are copied, compared, sent
- * and stored each time. It therefore uses the delta encoding {@link Steps}, of which usually only the tail is decoded,
+ * and stored each time. It therefore uses a {@link DeltaEncoding}, of which usually only the tail is decoded,
  * and a digest that is an incremental sum.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class NumberSet implements Comparable<NumberSet> {
-    public static final NumberSet EMPTY = new NumberSet(0, Steps.of(0), 0L);
+    public static final NumberSet EMPTY = new NumberSet(0, DeltaEncoding.of(0), 0L);
 
     private final int size;
 
     /** Unused for the empty set. */
-    private final Steps steps;
+    private final DeltaEncoding steps;
 
     /** Computed lazily, because most received sets never need it. */
     private @Nullable Long digest;
 
-    private NumberSet(int size, Steps steps, @Nullable Long digest) {
+    private NumberSet(int size, DeltaEncoding steps, @Nullable Long digest) {
         this.size = size;
         this.steps = steps;
         this.digest = digest;
     }
 
     private static NumberSet only(long number) {
-        return new NumberSet(1, Steps.of(number), null);
+        return new NumberSet(1, DeltaEncoding.of(number), null);
     }
 
     public static NumberSet of(long... numbers) {
@@ -136,7 +136,7 @@ public final class NumberSet implements Comparable<NumberSet> {
 
     static NumberSet decode(ByteReader from) {
         int size = from.count();
-        return size == 0 ? EMPTY : new NumberSet(size, Steps.decode(from, size), null);
+        return size == 0 ? EMPTY : new NumberSet(size, DeltaEncoding.decode(from, size), null);
     }
 
     /** Compares the sorted elements lexicographically. */

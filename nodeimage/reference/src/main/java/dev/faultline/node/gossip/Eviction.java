@@ -9,16 +9,21 @@ import java.util.TreeMap;
  * Evicts a member that has been down or faulted for too long, and adds a spare. It acts only while a majority is up, so
  * at most one side of a partition evicts the other.
  */
-record Eviction(Env env, GossipOptions options, Membership membership, FailureDetection detection, Standings statuses) {
+record Eviction(
+        Env env,
+        GossipOptions options,
+        Membership membership,
+        FailureDetection detection,
+        MemberStatusUpdater statuses) {
     /** Runs once per gossip round. */
     void tick() {
         Integer unfit = options.evictMillis() == 0 ? null : detection.unfit(options.evictNanos());
-        Standing status = unfit == null ? null : membership.standing(unfit);
+        MemberStatus status = unfit == null ? null : membership.standing(unfit);
         int members = membership.members().size();
         if (unfit == null || status == null || 2 * (members - detection.down().size()) <= members) {
             return;
         }
-        SortedMap<Integer, Standing> update = new TreeMap<>(Map.of(unfit, status.left()));
+        SortedMap<Integer, MemberStatus> update = new TreeMap<>(Map.of(unfit, status.left()));
         Integer spare = membership.spare();
         if (spare != null) {
             update.put(spare, membership.joining(spare));

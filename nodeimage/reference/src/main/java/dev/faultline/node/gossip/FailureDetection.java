@@ -22,8 +22,8 @@ final class FailureDetection {
     private final GossipOptions options;
     private final Set<Bug> bugs;
     private final Probes probes;
-    private final Turns turns;
-    private final SortedMap<Integer, Other> others = new TreeMap<>();
+    private final ShuffledRoundRobin turns;
+    private final SortedMap<Integer, PeerState> others = new TreeMap<>();
     private List<Integer> down = List.of();
 
     FailureDetection(Port port, GossipOptions options, Set<Bug> bugs) {
@@ -31,7 +31,7 @@ final class FailureDetection {
         this.options = options;
         this.bugs = bugs;
         probes = new Probes(port, options);
-        turns = new Turns(env.random());
+        turns = new ShuffledRoundRobin(env.random());
     }
 
     Probes probes() {
@@ -44,7 +44,7 @@ final class FailureDetection {
         for (int id : members) {
             if (id != env.self() && !others.containsKey(id)) {
                 long now = env.monotonicNanos();
-                others.put(id, new Other(id, options.listen(now), now));
+                others.put(id, new PeerState(id, options.listen(now), now));
             }
         }
         turns.among(List.copyOf(others.keySet()));
@@ -54,7 +54,7 @@ final class FailureDetection {
 
     /** Returns null for this node and for non-members. */
     @Nullable
-    Other other(int id) {
+    PeerState other(int id) {
         return others.get(id);
     }
 
@@ -64,12 +64,12 @@ final class FailureDetection {
     }
 
     /** Merges gossip about a member. */
-    void learn(int id, Pulse pulse) {
-        Other other = others.get(id);
+    void learn(int id, Heartbeat pulse) {
+        PeerState other = others.get(id);
         if (other == null) {
             return;
         }
-        Pulse before = other.pulse;
+        Heartbeat before = other.pulse;
         boolean alive = pulse.isAfter(before);
         if (!alive && pulse.hasDoubtersOf(before)) {
             return;
@@ -84,13 +84,13 @@ final class FailureDetection {
     }
 
     void receive(Message.Ack ack) {
-        Other other = probes.isMine(ack) ? others.get(ack.target()) : null;
+        PeerState other = probes.isMine(ack) ? others.get(ack.target()) : null;
         if (other != null && other.ping == ack.number()) {
             onHeartbeat(other);
         }
     }
 
-    private void onHeartbeat(Other other) {
+    private void onHeartbeat(PeerState other) {
         if (!bugs.contains(Bug.HEARTBEATS_UNREAD)) {
             other.ping = 0;
             other.heardAt = env.monotonicNanos();
@@ -100,7 +100,7 @@ final class FailureDetection {
 
     /** Discounts a stall of this node, during which silence was no evidence about the others. */
     void excuse(long nanos) {
-        for (Other other : others.values()) {
+        for (PeerState other : others.values()) {
             other.heardAt += nanos;
             other.detector.excuse(nanos);
             other.pingEnds += nanos;
@@ -111,7 +111,7 @@ final class FailureDetection {
     void tick() {
         long now = env.monotonicNanos();
         boolean inTurn = options.detector() == DetectorKind.PROBES;
-        for (Other other : others.values()) {
+        for (PeerState other : others.values()) {
             // Doubting a member that is already down would only cause more gossip.
             if (other.down() || other.pulse.doubters().contains(env.self())) {
                 continue;
@@ -127,39 +127,39 @@ final class FailureDetection {
             }
         }
         if (inTurn && !turns.isEmpty()) {
-            Other next = others.get(turns.next());
+            PeerState next = others.get(turns.next());
             if (next != null && next.ping == 0) {
                 probe(next);
             }
         }
     }
 
-    private void probe(Other other) {
+    private void probe(PeerState other) {
         List<Integer> helpers = new ArrayList<>(others.keySet());
         helpers.removeAll(down);
         helpers.remove((Integer) other.id);
         probes.begin(other, helpers);
     }
 
-    private void suspect(Other other) {
+    private void suspect(PeerState other) {
         other.ping = 0;
         other.pulse = other.pulse.suspectedBy(env.self());
         env.tell(new Env.Event("doubts", "hears nothing of n" + other.id, other.id, 0));
         evaluate(other);
     }
 
-    private void evaluate(Other other) {
+    private void evaluate(PeerState other) {
         SortedSet<Integer> doubters = other.pulse.doubters();
         boolean down = !doubters.isEmpty() && count(doubters) >= Math.min(options.confirm(), others.size());
         if (down != other.down()) {
-            other.downSince = down ? env.monotonicNanos() : Other.NEVER;
+            other.downSince = down ? env.monotonicNanos() : PeerState.NEVER;
             String detail = "n" + other.id + (down ? ", of which " + doubters + " hear nothing" : " is heard again");
             env.tell(new Env.Event(down ? "suspects" : "trusts", detail, other.id, 0));
             countDown();
         }
         boolean faulted = other.pulse.condition() == Condition.FAULTED;
-        if (faulted != (other.faultedSince != Other.NEVER)) {
-            other.faultedSince = faulted ? env.monotonicNanos() : Other.NEVER;
+        if (faulted != (other.faultedSince != PeerState.NEVER)) {
+            other.faultedSince = faulted ? env.monotonicNanos() : PeerState.NEVER;
         }
     }
 
@@ -172,7 +172,7 @@ final class FailureDetection {
 
     private void countDown() {
         down = others.values().stream()
-                .filter(Other::down)
+                .filter(PeerState::down)
                 .map(other -> other.id)
                 .toList();
     }
@@ -191,7 +191,7 @@ final class FailureDetection {
                 .orElse(null);
     }
 
-    private boolean isSuspected(Other other) {
+    private boolean isSuspected(PeerState other) {
         return bugs.contains(Bug.EVICTED_UNCONFIRMED) ? !other.pulse.doubters().isEmpty() : other.down();
     }
 }

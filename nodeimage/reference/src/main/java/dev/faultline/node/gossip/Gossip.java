@@ -19,8 +19,8 @@ import java.util.SortedSet;
 
 /**
  * Leaderless membership and failure detection. In each round, a node increments its heartbeat and exchanges its whole
- * view with one neighbor. The state of a member only grows, in an order that all nodes share ({@link Standing},
- * {@link Pulse}), so messages may be lost, delayed, duplicated or reordered.
+ * view with one neighbor. The state of a member only grows, in an order that all nodes share ({@link MemberStatus},
+ * {@link Heartbeat}), so messages may be lost, delayed, duplicated or reordered.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
@@ -29,11 +29,11 @@ public final class Gossip implements Part, Roster {
     private final GossipOptions options;
     private final Membership membership;
     private final FailureDetection detection;
-    private final OwnPulse own;
-    private final Standings statuses;
-    private final Talk sender;
+    private final OwnHeartbeat own;
+    private final MemberStatusUpdater statuses;
+    private final GossipSender sender;
     private final Eviction eviction;
-    private final MemberDesk desk;
+    private final MembershipRequestHandler desk;
     private final List<Runnable> listeners = new ArrayList<>();
     private long tickedAt;
 
@@ -51,11 +51,11 @@ public final class Gossip implements Part, Roster {
         this.options = options;
         membership = new Membership(initialMembers, options.spares());
         detection = new FailureDetection(port, options, bugs);
-        own = new OwnPulse(port, options);
-        statuses = new Standings(port, membership, detection, bugs);
-        sender = new Talk(port, options, membership, detection, own);
+        own = new OwnHeartbeat(port, options);
+        statuses = new MemberStatusUpdater(port, membership, detection, bugs);
+        sender = new GossipSender(port, options, membership, detection, own);
         eviction = new Eviction(env, options, membership, detection, statuses);
-        desk = new MemberDesk(env, options, membership, statuses, sender);
+        desk = new MembershipRequestHandler(env, options, membership, statuses, sender);
     }
 
     @Override
@@ -164,13 +164,13 @@ public final class Gossip implements Part, Roster {
 
     @Override
     public boolean up(int member) {
-        Other other = detection.other(member);
+        PeerState other = detection.other(member);
         return member == env.self() || (other != null && !other.down());
     }
 
     /** A member's health as this node sees it, or {@link Condition#FAULTED} for a non-member. */
     public Condition condition(int member) {
-        Other other = detection.other(member);
+        PeerState other = detection.other(member);
         return member == env.self() ? own.condition() : other == null ? Condition.FAULTED : other.condition();
     }
 

@@ -118,9 +118,9 @@ public record GossipOptions(
     }
 
     /** Creates the failure detector for one member. */
-    Detector listen(long now) {
+    FailureDetector listen(long now) {
         return detector == DetectorKind.PHI
                 ? new PhiAccrual(phi, roundNanos(), now)
-                : new FixedThreshold(suspectNanos(), now);
+                : new FixedTimeoutDetector(suspectNanos(), now);
     }
 }

@@ -28,10 +28,10 @@ final class MemberChanges {
         SortedSet<Integer> members();
 
         @Nullable
-        Standing standing(int id);
+        MemberStatus standing(int id);
 
         /** Persists and publishes a member's status. It returns false if the disk is full. */
-        boolean keep(int id, Standing status);
+        boolean keep(int id, MemberStatus status);
 
         /** Sends this node's view to other nodes, and requests theirs. */
         void ask(long number, Iterable<Integer> nodes);
@@ -80,7 +80,7 @@ final class MemberChanges {
         }
     }
 
-    private static @Nullable Standing status(int id, List<Entry> entries) {
+    private static @Nullable MemberStatus status(int id, List<Entry> entries) {
         return entries.stream()
                 .filter(entry -> entry.id() == id)
                 .map(Entry::standing)
@@ -92,8 +92,8 @@ final class MemberChanges {
      * Whether a response counts. In phase 1, this node must have all that the peer knows. In phase 2, the peer must
      * have the change.
      */
-    private boolean counts(Change change, @Nullable Standing remote) {
-        Standing here = desk.standing(change.id);
+    private boolean counts(Change change, @Nullable MemberStatus remote) {
+        MemberStatus here = desk.standing(change.id);
         if (remote == null || here == null) {
             return remote == null && (here == null || !change.applied);
         }
@@ -156,21 +156,21 @@ final class MemberChanges {
     }
 
     private boolean isSo(Change change) {
-        Standing now = desk.standing(change.id);
+        MemberStatus now = desk.standing(change.id);
         return (now != null && now.member()) == (change.address != null);
     }
 
     private boolean serves(Change change) {
-        Standing now = desk.standing(change.id);
+        MemberStatus now = desk.standing(change.id);
         return now != null && now.serves();
     }
 
     private boolean make(Change change) {
-        Standing now = desk.standing(change.id);
+        MemberStatus now = desk.standing(change.id);
         if (change.address == null) {
             return now == null || desk.keep(change.id, now.left());
         }
-        return desk.keep(change.id, now == null ? Standing.newcomer(change.address) : now.again(change.address));
+        return desk.keep(change.id, now == null ? MemberStatus.newcomer(change.address) : now.again(change.address));
     }
 
     private void end(Change change, Response response) {

@@ -17,7 +17,7 @@ final class Membership {
     /** Any large odd number works. This is the multiplier of Knuth's MMIX. */
     private static final long HASH_FACTOR = 6364136223846793005L;
 
-    private final SortedMap<Integer, Standing> standings = new TreeMap<>();
+    private final SortedMap<Integer, MemberStatus> standings = new TreeMap<>();
     private long incarnation;
     private long version;
     private SortedSet<Integer> members = new TreeSet<>();
@@ -29,7 +29,7 @@ final class Membership {
     Membership(SortedMap<Integer, String> initialMembers, int waiting) {
         initialMembers.forEach((id, address) -> {
             if (standings.size() < Math.max(1, initialMembers.size() - waiting)) {
-                standings.put(id, Standing.initial(address));
+                standings.put(id, MemberStatus.initial(address));
             } else {
                 spares.put(id, address);
             }
@@ -47,23 +47,23 @@ final class Membership {
     }
 
     /** The initial status of a spare that joins. */
-    Standing joining(int spare) {
-        return Standing.newcomer(spares.getOrDefault(spare, ""));
+    MemberStatus joining(int spare) {
+        return MemberStatus.newcomer(spares.getOrDefault(spare, ""));
     }
 
     /** The status of every node that has ever been a member. */
-    SortedMap<Integer, Standing> standings() {
+    SortedMap<Integer, MemberStatus> standings() {
         return standings;
     }
 
     @Nullable
-    Standing standing(int id) {
+    MemberStatus standing(int id) {
         return standings.get(id);
     }
 
     /** Whether this status is newer than the stored one. */
-    boolean isFresh(int id, Standing status) {
-        Standing known = standings.get(id);
+    boolean isFresh(int id, MemberStatus status) {
+        MemberStatus known = standings.get(id);
         return known == null || status.supersedes(known);
     }
 
@@ -85,7 +85,7 @@ final class Membership {
         return serving;
     }
 
-    static ByteWriter standing(int id, Standing status) {
+    static ByteWriter standing(int id, MemberStatus status) {
         ByteWriter change = new ByteWriter().u8(STANDING).varint(id);
         status.encode(change);
         return change;
@@ -99,7 +99,7 @@ final class Membership {
         int kind = change.u8();
         switch (kind) {
             case STANDING -> {
-                standings.put(change.natural(), Standing.decode(change));
+                standings.put(change.natural(), MemberStatus.decode(change));
                 count();
             }
             case INCARNATION -> incarnation = change.varint();
@@ -119,7 +119,7 @@ final class Membership {
         incarnation = from.varint();
         standings.clear();
         for (int left = from.count(); left > 0; left--) {
-            standings.put(from.natural(), Standing.decode(from));
+            standings.put(from.natural(), MemberStatus.decode(from));
         }
         count();
     }

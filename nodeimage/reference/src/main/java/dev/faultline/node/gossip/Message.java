@@ -22,13 +22,13 @@ sealed interface Message {
      *
      * @param standing null if the receiver is assumed to have it
      */
-    record Entry(int id, @Nullable Standing standing, Pulse pulse) {
+    record Entry(int id, @Nullable MemberStatus standing, Heartbeat pulse) {
 
         private static Entry decode(boolean standings, ByteReader from) {
             int id = from.natural();
-            Standing status = standings ? Standing.decode(from) : null;
+            MemberStatus status = standings ? MemberStatus.decode(from) : null;
             boolean member = status == null || status.member();
-            return new Entry(id, status, member ? Pulse.decode(from) : Pulse.NONE);
+            return new Entry(id, status, member ? Heartbeat.decode(from) : Heartbeat.NONE);
         }
 
         private void encode(ByteWriter to) {

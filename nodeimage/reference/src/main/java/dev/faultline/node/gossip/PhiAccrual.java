@@ -5,7 +5,7 @@ package dev.faultline.node.gossip;
  * to recent heartbeat intervals. Phi is the negative base-10 logarithm of the probability of a silence at least as long
  * as the current one, so 8 means one in 10^8 if the distribution fits.
  */
-final class PhiAccrual implements Detector {
+final class PhiAccrual implements FailureDetector {
     private static final int WINDOW = 200;
     /** Without this floor, very regular heartbeats would make the slightest delay look like a failure. */
     private static final double DEVIATION_MIN = 0.25;

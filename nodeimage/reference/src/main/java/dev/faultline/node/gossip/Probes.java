@@ -24,7 +24,7 @@ final class Probes {
     }
 
     /** Starts a probe, and removes the nodes that it picks for indirect pings from {@code helpers}. */
-    void begin(Other other, List<Integer> helpers) {
+    void begin(PeerState other, List<Integer> helpers) {
         other.ping = ++pings;
         other.pingEnds = env.monotonicNanos() + ROUNDS * options.roundNanos();
         port.send(other.id, new Message.Ping(other.ping, env.self()).toBytes());

@@ -27,13 +27,19 @@ final class Replica {
     private final LeaderClock clock;
     private final Raft raft;
     private final RaftStore log;
-    private final Proposed proposed;
-    private @Nullable Ahead ahead;
+    private final PendingProposals proposed;
+    private @Nullable SpeculativeState ahead;
 
     /** Whether the last proposal found the disk full, which starts a leadership transfer. */
     private boolean full;
 
-    Replica(Env env, LeaderOptions options, ReplicatedMachine machine, Raft raft, RaftStore log, Proposed proposed) {
+    Replica(
+            Env env,
+            LeaderOptions options,
+            ReplicatedMachine machine,
+            Raft raft,
+            RaftStore log,
+            PendingProposals proposed) {
         this.options = options;
         this.machine = machine;
         this.clock = new LeaderClock(env, machine);
@@ -46,7 +52,9 @@ final class Replica {
     void leads(boolean leads) {
         clock.begin();
         full = false;
-        ahead = leads && options.answersAtOnce() ? new Ahead(options.bugs(), machine, raft.appliedIndex(), log) : null;
+        ahead = leads && options.answersAtOnce()
+                ? new SpeculativeState(options.bugs(), machine, raft.appliedIndex(), log)
+                : null;
     }
 
     /** Whether this node can serve the request without forwarding it, even as a follower. */

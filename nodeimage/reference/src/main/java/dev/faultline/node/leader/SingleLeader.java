@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class SingleLeader implements NodeProgram {
     private final SortedMap<Integer, String> initialMembers;
     private final LeaderOptions options;
-    private @Nullable Running running;
+    private @Nullable SingleLeaderProcess running;
 
     SingleLeader(SortedMap<Integer, String> initialMembers, LeaderOptions options) {
         this.initialMembers = Collections.unmodifiableSortedMap(new TreeMap<>(initialMembers));
@@ -23,7 +23,7 @@ final class SingleLeader implements NodeProgram {
 
     @Override
     public void start(Env env) {
-        running = new Running(env, initialMembers, options);
+        running = new SingleLeaderProcess(env, initialMembers, options);
     }
 
     @Override
@@ -51,7 +51,7 @@ final class SingleLeader implements NodeProgram {
         return running == null ? new NodeView("starting", 0, 0, 0, 0) : running.view();
     }
 
-    private Running running() {
+    private SingleLeaderProcess running() {
         if (running == null) {
             throw new IllegalStateException("not started");
         }

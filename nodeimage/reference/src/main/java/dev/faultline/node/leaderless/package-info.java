@@ -12,7 +12,7 @@
  * </pre>
  *
  * A change of the membership needs a majority. The initial members are the Paxos acceptors forever. One that rejoins with
- * an empty disk votes again only after it has fetched the state of all the others ({@code paxos.Restoration}).
+ * an empty disk votes again only after it has fetched the state of all the others ({@code paxos.AcceptorRecovery}).
  *
  * <p>A tombstone is kept until every member has confirmed it, and then for {@code grace-millis}. An evicted node is not
  * waited for, and therefore discards its values when it rejoins.

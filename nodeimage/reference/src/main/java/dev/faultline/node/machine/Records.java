@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** Named lists of numbers with atomic multi-record commits. Versions provide optimistic concurrency control. */
 final class Records {
-    private final TreeMap<String, Held> records = new TreeMap<>();
+    private final TreeMap<String, VersionedValues> records = new TreeMap<>();
     private final boolean comparesReads;
 
     /** The last commit's deferred writes. It is empty unless {@link Bug#HALF_A_COMMIT_SEEN} is on. */
@@ -24,8 +24,8 @@ final class Records {
 
     private final int writtenAtOnce;
 
-    private record Held(long version, List<Long> values) {
-        static final Held NOTHING = new Held(0, List.of());
+    private record VersionedValues(long version, List<Long> values) {
+        static final VersionedValues NOTHING = new VersionedValues(0, List.of());
     }
 
     Records(Set<Bug> bugs) {
@@ -49,14 +49,14 @@ final class Records {
     }
 
     private Value.Numbers row(String name) {
-        Held held = held(name);
+        VersionedValues held = held(name);
         List<Long> row = new ArrayList<>(List.of(held.version()));
         row.addAll(held.values());
         return new Value.Numbers(row);
     }
 
-    private Held held(String name) {
-        return records.getOrDefault(name, Held.NOTHING);
+    private VersionedValues held(String name) {
+        return records.getOrDefault(name, VersionedValues.NOTHING);
     }
 
     /** Completes the last commit's deferred writes before the next command. */
@@ -71,7 +71,7 @@ final class Records {
                 return;
             }
             String name = next.getKey();
-            records.put(name, new Held(held(name).version() + 1, next.getValue()));
+            records.put(name, new VersionedValues(held(name).version() + 1, next.getValue()));
         }
     }
 
@@ -106,7 +106,7 @@ final class Records {
             for (int more = from.count(); more > 0; more--) {
                 values.add(from.signed());
             }
-            records.put(name, new Held(version, List.copyOf(values)));
+            records.put(name, new VersionedValues(version, List.copyOf(values)));
         }
     }
 }

@@ -35,7 +35,7 @@ public final class Parts implements Journal.State {
      * @param number 1 to 255, which must never change for a kind of part because it is stored on disk
      */
     public <P extends Part> P add(int number, Function<Port, P> factory) {
-        P part = factory.apply(new Desk(number));
+        P part = factory.apply(new PartPort(number));
         parts.put(number, part);
         return part;
     }
@@ -99,10 +99,10 @@ public final class Parts implements Journal.State {
         }
     }
 
-    private final class Desk implements Port {
+    private final class PartPort implements Port {
         private final int number;
 
-        Desk(int number) {
+        PartPort(int number) {
             this.number = number;
         }
 

@@ -21,13 +21,13 @@ import java.util.function.Supplier;
 
 /** A Paxos acceptor, with the promised ballot and accepted value of each register. It persists before it replies. */
 final class Acceptor {
-    private ByKey<Slot> slots = new ByKey<>();
+    private SortedArrayMap<Slot> slots = new SortedArrayMap<>();
 
     /** The smallest key that has not been compacted away. */
     private String kept = "";
 
-    private record Slot(Ballot promised, Ballot accepted, Held held) {
-        static final Slot NEW = new Slot(Ballot.NONE, Ballot.NONE, Held.NOTHING);
+    private record Slot(Ballot promised, Ballot accepted, RegisterState held) {
+        static final Slot NEW = new Slot(Ballot.NONE, Ballot.NONE, RegisterState.NOTHING);
 
         Slot merge(Slot other) {
             Slot latest = accepted.compareTo(other.accepted) < 0 ? other : this;
@@ -140,7 +140,7 @@ final class Acceptor {
     }
 
     void apply(ByteReader change) {
-        slots.put(change.text(), new Slot(Ballot.decode(change), Ballot.decode(change), Held.decode(change)));
+        slots.put(change.text(), new Slot(Ballot.decode(change), Ballot.decode(change), RegisterState.decode(change)));
     }
 
     void save(ByteWriter to) {
@@ -149,7 +149,7 @@ final class Acceptor {
     }
 
     void load(ByteReader from) {
-        slots = new ByKey<>();
+        slots = new SortedArrayMap<>();
         kept = from.text();
         for (int left = from.count(); left > 0; left--) {
             apply(from);

@@ -8,7 +8,7 @@ import dev.faultline.node.wire.ByteWriter;
  *
  * @param round orders it after earlier ballots
  * @param node the proposer, or 0 for none
- * @param number a value from {@link Numbers}, which makes the ballot unique across restarts
+ * @param number a value from {@link DurableSequence}, which makes the ballot unique across restarts
  */
 record Ballot(long round, int node, long number) implements Comparable<Ballot> {
     static final Ballot NONE = new Ballot(0, 0, 0);

@@ -32,7 +32,7 @@ public final class CasPaxos implements Part, Service, SharedRegisters {
     /** The prefix of clients' keys, which separates them from the keys of other components. */
     private static final String CLIENTS = "r/";
 
-    private final Agreement agreement;
+    private final CasPaxosNode agreement;
 
     /**
      * Creates this node's part of the registers.
@@ -42,7 +42,7 @@ public final class CasPaxos implements Part, Service, SharedRegisters {
      * @param bugs the seeded bugs, of which only {@link Bug#BALLOT_REUSED} applies
      */
     public CasPaxos(Port port, SortedSet<Integer> initialMembers, long requestNanos, Set<Bug> bugs) {
-        agreement = new Agreement(port, initialMembers, requestNanos, bugs);
+        agreement = new CasPaxosNode(port, initialMembers, requestNanos, bugs);
     }
 
     /** Sets the nodes from which a late joiner, which is created without founders, discovers the acceptors. */
@@ -89,7 +89,9 @@ public final class CasPaxos implements Part, Service, SharedRegisters {
     }
 
     private static byte[] bytes(@Nullable Long number) {
-        return number == null ? Held.NO_VALUE : new ByteWriter().signed(number).toBytes();
+        return number == null
+                ? RegisterState.NO_VALUE
+                : new ByteWriter().signed(number).toBytes();
     }
 
     private static Long number(byte[] value) {

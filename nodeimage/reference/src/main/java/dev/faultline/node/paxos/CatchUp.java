@@ -14,11 +14,11 @@ final class CatchUp {
     private static final long RETRY_NANOS = 50_000_000;
 
     private final Env env;
-    private final Agreement agreement;
-    private final Replay replay;
+    private final CasPaxosNode agreement;
+    private final LogApplier replay;
     private final Log log;
 
-    private List<Asked> reads = new ArrayList<>();
+    private List<PendingRequest> reads = new ArrayList<>();
     private boolean running;
     private boolean behind;
 
@@ -34,7 +34,7 @@ final class CatchUp {
         void caughtUp();
     }
 
-    CatchUp(Env env, Agreement agreement, Replay replay, Log log) {
+    CatchUp(Env env, CasPaxosNode agreement, LogApplier replay, Log log) {
         this.env = env;
         this.agreement = agreement;
         this.replay = replay;
@@ -42,7 +42,7 @@ final class CatchUp {
     }
 
     /** Queues a read until this node has caught up. */
-    void read(Asked pending) {
+    void read(PendingRequest pending) {
         reads.add(pending);
         begin();
     }
@@ -54,12 +54,12 @@ final class CatchUp {
         }
         running = true;
         behind = false;
-        List<Asked> current = reads;
+        List<PendingRequest> current = reads;
         reads = new ArrayList<>();
-        agreement.read(Slots.key(replay.slot() + 1), Slots.END, new SharedRegisters.Read() {
+        agreement.read(SlotKeys.key(replay.slot() + 1), SlotKeys.END, new SharedRegisters.Read() {
             @Override
             public void values(SortedMap<String, byte[]> values) {
-                values.forEach((key, entry) -> log.learn(Slots.slot(key), entry));
+                values.forEach((key, entry) -> log.learn(SlotKeys.slot(key), entry));
                 current.forEach(pending -> pending.answer(replay.read(((Command) pending.request).operation())));
                 end(0);
             }
@@ -83,7 +83,7 @@ final class CatchUp {
     private void end(long pauseNanos) {
         running = false;
         log.caughtUp();
-        reads.removeIf(Asked::answered);
+        reads.removeIf(PendingRequest::answered);
         if (behind || !reads.isEmpty()) {
             env.after(pauseNanos, () -> {
                 if (!running) {

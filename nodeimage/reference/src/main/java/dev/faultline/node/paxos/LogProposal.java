@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 final class LogProposal {
     final long slot;
     private final long id;
-    private final List<Asked> all;
+    private final List<PendingRequest> all;
     private @Nullable LogEntry entry;
 
     /** Whether the last attempt has failed and no retry has started yet. */
     boolean resting;
 
-    LogProposal(long slot, long id, List<Asked> all) {
+    LogProposal(long slot, long id, List<PendingRequest> all) {
         this.slot = slot;
         this.id = id;
         this.all = all;
@@ -28,12 +28,12 @@ final class LogProposal {
      */
     byte[] entry(long stampNanos) {
         if (entry == null) {
-            all.removeIf(Asked::answered);
+            all.removeIf(PendingRequest::answered);
             if (all.isEmpty()) {
-                return Held.NO_VALUE;
+                return RegisterState.NO_VALUE;
             }
             List<byte[]> commands = new ArrayList<>(all.size());
-            for (Asked pending : all) {
+            for (PendingRequest pending : all) {
                 commands.add(new LogCommand.Asked(pending.request).stamped(stampNanos));
             }
             entry = new LogEntry(id, commands);
@@ -46,7 +46,7 @@ final class LogProposal {
         return entry != null;
     }
 
-    boolean has(Asked pending) {
+    boolean has(PendingRequest pending) {
         return all.contains(pending);
     }
 
@@ -61,7 +61,7 @@ final class LogProposal {
     }
 
     /** The requests that have no response yet. */
-    List<Asked> open() {
+    List<PendingRequest> open() {
         return all.stream().filter(pending -> !pending.answered()).toList();
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leaderless replicated log and its state machine. Each slot is a write-once register in an {@link Agreement}. A node
+ * A leaderless replicated log and its state machine. Each slot is a write-once register in a {@link CasPaxosNode}. A node
  * proposes its clients' requests for the next free slot. If another entry wins, the node applies it and tries the
  * following slot. A node thus writes a slot only after applying all earlier ones, so the log has no holes.
  *
@@ -40,12 +40,12 @@ public final class PaxosLog implements Part, Service {
     private final Env env;
     private final PaxosLogOptions options;
     private final long requestNanos;
-    private final Agreement agreement;
-    private final Replay replay;
+    private final CasPaxosNode agreement;
+    private final LogApplier replay;
     private final CatchUp catchUp;
 
     /** The requests that have not been proposed yet. */
-    private List<Asked> waiting = new ArrayList<>();
+    private List<PendingRequest> waiting = new ArrayList<>();
 
     private @Nullable LogProposal proposal;
 
@@ -64,12 +64,12 @@ public final class PaxosLog implements Part, Service {
         this.env = port.env();
         this.options = options;
         this.requestNanos = requestNanos;
-        agreement = new Agreement(new NumberedPort(port, AGREEMENT), initialMembers, requestNanos, bugs);
-        replay = new Replay(env, new ReplicatedMachine(bugs));
-        catchUp = new CatchUp(env, agreement, replay, new Chosen());
+        agreement = new CasPaxosNode(new MultiplexedPort(port, AGREEMENT), initialMembers, requestNanos, bugs);
+        replay = new LogApplier(env, new ReplicatedMachine(bugs));
+        catchUp = new CatchUp(env, agreement, replay, new ChosenEntries());
     }
 
-    private final class Chosen implements CatchUp.Log {
+    private final class ChosenEntries implements CatchUp.Log {
         @Override
         public void learn(long slot, byte[] entry) {
             PaxosLog.this.learn(slot, entry);
@@ -118,7 +118,7 @@ public final class PaxosLog implements Part, Service {
 
     /** Like {@link Service#serve}, but also for a command in a session, or a request to open or close a session. */
     public void serve(Request request, Answer answer) {
-        Asked pending = new Asked(request, answer);
+        PendingRequest pending = new PendingRequest(request, answer);
         if (!(request instanceof Command command)
                 || !command.operation().reads()
                 || options.reads() == PaxosLogOptions.Reads.ENTRY) {
@@ -135,7 +135,7 @@ public final class PaxosLog implements Part, Service {
         }
     }
 
-    private void giveUp(Asked pending) {
+    private void giveUp(PendingRequest pending) {
         boolean tried = proposal != null && proposal.tried() && proposal.has(pending);
         pending.answer(
                 tried
@@ -146,7 +146,7 @@ public final class PaxosLog implements Part, Service {
     // Proposing.
 
     private void propose() {
-        waiting.removeIf(Asked::answered);
+        waiting.removeIf(PendingRequest::answered);
         if (proposal == null && !waiting.isEmpty()) {
             LogProposal next = new LogProposal(replay.slot() + 1, env.random().nextLong(), waiting);
             waiting = new ArrayList<>();
@@ -158,7 +158,7 @@ public final class PaxosLog implements Part, Service {
     private void propose(LogProposal next) {
         next.resting = false;
         agreement.change(
-                Slots.key(next.slot),
+                SlotKeys.key(next.slot),
                 chosen -> chosen.length == 0 ? next.entry(replay.stampNanos()) : chosen,
                 outcome -> {
                     if (proposal == next) {
@@ -190,7 +190,7 @@ public final class PaxosLog implements Part, Service {
         replay.learn(slot, chosen);
         for (Optional<byte[]> next = replay.next(); next.isPresent(); next = replay.next()) {
             apply(LogEntry.of(next.get()));
-            agreement.settle(Slots.key(replay.slot()), next.get());
+            agreement.settle(SlotKeys.key(replay.slot()), next.get());
         }
         propose();
     }
@@ -297,7 +297,7 @@ public final class PaxosLog implements Part, Service {
 
     /** Compacts the log, but retains some entries so that nodes that lag slightly need no snapshot. */
     private void forget() {
-        agreement.forgetBefore(Slots.key(Math.max(1, replay.savedSlot() + 1 - options.snapshotEntries() / 5)));
+        agreement.forgetBefore(SlotKeys.key(Math.max(1, replay.savedSlot() + 1 - options.snapshotEntries() / 5)));
     }
 
     @Override

@@ -54,7 +54,7 @@ final class Proposer {
 
     private final String key;
     private final Env env;
-    private final Numbers numbers;
+    private final DurableSequence numbers;
     private final Acceptor own;
     private final Acceptors acceptors;
     private final long timeoutNanos;
@@ -65,7 +65,7 @@ final class Proposer {
     private long greatestRound;
 
     /**
-     * The changes being proposed. {@code number} is their ID in {@link Held}, and {@code tried} is whether an acceptor
+     * The changes being proposed. {@code number} is their ID in {@link RegisterState}, and {@code tried} is whether an acceptor
      * may have accepted them.
      */
     private List<Change> batch = new ArrayList<>();
@@ -80,8 +80,8 @@ final class Proposer {
     private final TreeSet<Integer> agreed = new TreeSet<>();
     private final TreeSet<Integer> refused = new TreeSet<>();
     private Ballot newest = Ballot.NONE;
-    private Held held = Held.NOTHING;
-    private byte[] before = Held.NO_VALUE;
+    private RegisterState held = RegisterState.NOTHING;
+    private byte[] before = RegisterState.NO_VALUE;
 
     /** The next ballot, which acceptors promise when they accept. Their count is valid as long as {@link #held} is. */
     private Ballot next = Ballot.NONE;
@@ -89,7 +89,7 @@ final class Proposer {
     private int nextPromised;
 
     /** Requests are resent to the acceptors after {@code timeoutNanos}. */
-    Proposer(String key, Env env, Numbers numbers, Acceptor own, Acceptors acceptors, long timeoutNanos) {
+    Proposer(String key, Env env, DurableSequence numbers, Acceptor own, Acceptors acceptors, long timeoutNanos) {
         this.key = key;
         this.env = env;
         this.numbers = numbers;
@@ -130,7 +130,7 @@ final class Proposer {
 
     private void prepare() {
         newest = Ballot.NONE;
-        held = Held.NOTHING;
+        held = RegisterState.NOTHING;
         startPhase(Phase.PREPARING, new Prepare(key, ballot));
     }
 
@@ -147,8 +147,8 @@ final class Proposer {
         if (!tried) {
             batch.removeIf(change -> change.answered);
         }
-        Held.Mark mark = held.mark(env.self());
-        if (Numbers.drawnSince(mark.number(), number)) {
+        RegisterState.Mark mark = held.mark(env.self());
+        if (DurableSequence.drawnSince(mark.number(), number)) {
             // An earlier attempt was accepted and may have been built on, so only make sure that it is chosen.
             before = mark.before();
         } else {
@@ -157,7 +157,7 @@ final class Proposer {
             for (Change change : batch) {
                 value = change.change.apply(value);
             }
-            Held changed = held.with(value, env.self(), number);
+            RegisterState changed = held.with(value, env.self(), number);
             tried |= changed != held;
             held = changed;
         }

@@ -36,10 +36,10 @@ sealed interface RegisterMessage {
      *
      * @param next a piggybacked prepare, which lets the same proposer skip its next phase 1 (section 2.2.1)
      */
-    record Accept(String key, Ballot ballot, Ballot next, Held held) implements Request {}
+    record Accept(String key, Ballot ballot, Ballot next, RegisterState held) implements Request {}
 
     /** Agrees to a {@link Prepare}, and says what it accepted last. */
-    record Promised(String key, Ballot ballot, Ballot accepted, Held held) implements Vote {}
+    record Promised(String key, Ballot ballot, Ballot accepted, RegisterState held) implements Vote {}
 
     /**
      * Agrees to an {@link Accept}.
@@ -73,7 +73,7 @@ sealed interface RegisterMessage {
     /** The response to {@link Who}. */
     record These(SortedSet<Integer> acceptors) implements RegisterMessage {}
 
-    /** Requests an acceptor's whole state, for a {@link Restoration}. */
+    /** Requests an acceptor's whole state, for an {@link AcceptorRecovery}. */
     record Recall(long id) implements RegisterMessage {}
 
     /** The response to {@link Recall}, with the serialized acceptor. */
@@ -133,8 +133,8 @@ sealed interface RegisterMessage {
         int kind = from.u8();
         RegisterMessage message = switch (kind) {
             case 1 -> new Prepare(from.text(), Ballot.decode(from));
-            case 2 -> new Accept(from.text(), Ballot.decode(from), Ballot.decode(from), Held.decode(from));
-            case 3 -> new Promised(from.text(), Ballot.decode(from), Ballot.decode(from), Held.decode(from));
+            case 2 -> new Accept(from.text(), Ballot.decode(from), Ballot.decode(from), RegisterState.decode(from));
+            case 3 -> new Promised(from.text(), Ballot.decode(from), Ballot.decode(from), RegisterState.decode(from));
             case 4 -> new Accepted(from.text(), Ballot.decode(from), from.bool());
             case 5 -> new Refused(from.text(), Ballot.decode(from), Ballot.decode(from));
             case 6 -> new Forgotten(from.text(), Ballot.decode(from));

@@ -95,7 +95,7 @@ final class Membership {
     }
 
     /** Handles an advance of a follower's match index. */
-    void caughtUp(Follower follower) {
+    void caughtUp(FollowerProgress follower) {
         CatchUp learner = catchingUp.get(follower.id);
         if (learner == null) {
             return;

@@ -189,7 +189,7 @@ public final class Raft {
         long now = server.env.monotonicNanos();
         long last = server.store.lastIndex();
         List<FollowerStatus> all = new ArrayList<>();
-        for (Follower f : server.replication.followers()) {
+        for (FollowerProgress f : server.replication.followers()) {
             all.add(new FollowerStatus(
                     f.id,
                     f.matchIndex,

@@ -19,11 +19,11 @@ final class ReadIndex {
     private static final long NONE = -1;
 
     /** A read that waits for a quorum to acknowledge {@code round}. */
-    private record Asked(long round, long index, LongConsumer callback) {}
+    private record PendingRead(long round, long index, LongConsumer callback) {}
 
     private final Server server;
     private final List<LongConsumer> next = new ArrayList<>();
-    private final Deque<Asked> pending = new ArrayDeque<>();
+    private final Deque<PendingRead> pending = new ArrayDeque<>();
     private final TreeMap<Long, List<ReadDone>> waiting = new TreeMap<>();
     private final TreeMap<Long, ReadDone> forwarded = new TreeMap<>();
     private long lastId;
@@ -68,14 +68,14 @@ final class ReadIndex {
         next.clear();
         long index = server.commit();
         long round = server.replication.nextRound();
-        these.forEach(callback -> pending.addLast(new Asked(round, index, callback)));
+        these.forEach(callback -> pending.addLast(new PendingRead(round, index, callback)));
         server.replication.beginRound();
     }
 
     /** Confirms the reads that arrived before the start of a round that a quorum has acknowledged. */
     void answered(long round) {
         while (!pending.isEmpty() && pending.getFirst().round() <= round) {
-            Asked confirmed = pending.removeFirst();
+            PendingRead confirmed = pending.removeFirst();
             confirmed.callback().accept(confirmed.index());
         }
     }

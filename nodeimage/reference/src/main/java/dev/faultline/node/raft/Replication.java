@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Replication {
     private final Server server;
-    private final TreeMap<Integer, Follower> followers = new TreeMap<>();
+    private final TreeMap<Integer, FollowerProgress> followers = new TreeMap<>();
     private Env.@Nullable Timer heartbeat;
     private boolean flushScheduled;
     private boolean anyAnswered;
@@ -54,12 +54,12 @@ final class Replication {
         followers.clear();
     }
 
-    Collection<Follower> followers() {
+    Collection<FollowerProgress> followers() {
         return followers.values();
     }
 
     @Nullable
-    Follower follower(int id) {
+    FollowerProgress follower(int id) {
         return followers.get(id);
     }
 
@@ -92,7 +92,7 @@ final class Replication {
         if (!server.leads()) {
             return;
         }
-        for (Follower follower : followers.values()) {
+        for (FollowerProgress follower : followers.values()) {
             if (!thrifty || isInFastestQuorum(follower)) {
                 feed(follower);
             }
@@ -104,9 +104,9 @@ final class Replication {
     }
 
     /** Whether it is among the followers with the longest logs that make a majority with the leader. Lower IDs win ties. */
-    private boolean isInFastestQuorum(Follower follower) {
+    private boolean isInFastestQuorum(FollowerProgress follower) {
         int ahead = 0;
-        for (Follower other : followers.values()) {
+        for (FollowerProgress other : followers.values()) {
             if (other.matchIndex == follower.matchIndex
                     ? other.id < follower.id
                     : other.matchIndex > follower.matchIndex) {
@@ -121,7 +121,8 @@ final class Replication {
         members.remove(server.self());
         followers.keySet().retainAll(members);
         long now = server.env.monotonicNanos();
-        members.forEach(id -> followers.computeIfAbsent(id, i -> new Follower(i, server.store.lastIndex() + 1, now)));
+        members.forEach(id ->
+                followers.computeIfAbsent(id, i -> new FollowerProgress(i, server.store.lastIndex() + 1, now)));
     }
 
     private void beat() {
@@ -134,7 +135,7 @@ final class Replication {
             server.become(Role.FOLLOWER, 0);
             return;
         }
-        for (Follower follower : followers.values()) {
+        for (FollowerProgress follower : followers.values()) {
             detectLosses(follower);
         }
         beginRound();
@@ -148,11 +149,11 @@ final class Replication {
     }
 
     boolean answeredAfter(int id, long nanos) {
-        Follower follower = followers.get(id);
+        FollowerProgress follower = followers.get(id);
         return follower != null && follower.answeredNanos - nanos >= 0;
     }
 
-    private static void detectLosses(Follower follower) {
+    private static void detectLosses(FollowerProgress follower) {
         follower.probing = false;
         if (!follower.inFlight.isEmpty() && follower.matchIndex == follower.matchAtHeartbeat) {
             follower.probe(follower.matchIndex + 1);
@@ -169,7 +170,7 @@ final class Replication {
     void beginRound() {
         round++;
         server.lease.sent(round);
-        for (Follower follower : followers.values()) {
+        for (FollowerProgress follower : followers.values()) {
             if (!feed(follower)) {
                 sendHeartbeat(follower);
             }
@@ -178,7 +179,7 @@ final class Replication {
     }
 
     /** Sends what the follower lacks, as far as the window allows. */
-    private boolean feed(Follower follower) {
+    private boolean feed(FollowerProgress follower) {
         boolean sent = false;
         while (mayFeed(follower)) {
             long prev = follower.nextIndex - 1;
@@ -189,7 +190,7 @@ final class Replication {
             List<Entry> entries = server.store.entries(follower.nextIndex, server.options.batchBytes());
             send(follower, prev, entries);
             sent = true;
-            if (follower.mode == Follower.Mode.PROBE) {
+            if (follower.mode == FollowerProgress.Mode.PROBE) {
                 follower.probing = true;
             } else {
                 follower.nextIndex += entries.size();
@@ -199,7 +200,7 @@ final class Replication {
         return sent;
     }
 
-    private boolean mayFeed(Follower follower) {
+    private boolean mayFeed(FollowerProgress follower) {
         return switch (follower.mode) {
             case PROBE -> !follower.probing && follower.nextIndex <= server.store.lastIndex();
             case PIPELINE ->
@@ -208,16 +209,16 @@ final class Replication {
         };
     }
 
-    private void sendHeartbeat(Follower follower) {
+    private void sendHeartbeat(FollowerProgress follower) {
         long prev = follower.inFlight.isEmpty() ? follower.nextIndex - 1 : follower.matchIndex;
-        if (follower.mode == Follower.Mode.SNAPSHOT || !canFollow(prev)) {
+        if (follower.mode == FollowerProgress.Mode.SNAPSHOT || !canFollow(prev)) {
             server.snapshots.sendChunk(follower, round);
         } else {
             send(follower, prev, List.of());
         }
     }
 
-    private void send(Follower follower, long prev, List<Entry> entries) {
+    private void send(FollowerProgress follower, long prev, List<Entry> entries) {
         Applier applier = server.applier;
         server.send(
                 follower.id,
@@ -242,12 +243,12 @@ final class Replication {
     }
 
     void answered(int from, Appended answer) {
-        Follower follower = heardFrom(from, answer.round());
+        FollowerProgress follower = heardFrom(from, answer.round());
         if (follower == null) {
             return;
         }
         if (answer.matched()) {
-            boolean more = answer.index() > follower.matchIndex || follower.mode == Follower.Mode.PROBE;
+            boolean more = answer.index() > follower.matchIndex || follower.mode == FollowerProgress.Mode.PROBE;
             follower.matches(answer.index());
             if (more) {
                 advanceCommit();
@@ -263,16 +264,16 @@ final class Replication {
     }
 
     /** Whether a rejection concerns the current attempt, and not a superseded request. */
-    private static boolean isFresh(Follower follower, long prevIndex) {
-        return follower.mode == Follower.Mode.PROBE
+    private static boolean isFresh(FollowerProgress follower, long prevIndex) {
+        return follower.mode == FollowerProgress.Mode.PROBE
                 ? prevIndex == follower.nextIndex - 1
-                : follower.mode == Follower.Mode.PIPELINE && prevIndex >= follower.matchIndex;
+                : follower.mode == FollowerProgress.Mode.PIPELINE && prevIndex >= follower.matchIndex;
     }
 
     /** Records any response from a follower in this term, including a rejection. */
     @Nullable
-    Follower heardFrom(int from, long answeredRound) {
-        Follower follower = server.leads() ? followers.get(from) : null;
+    FollowerProgress heardFrom(int from, long answeredRound) {
+        FollowerProgress follower = server.leads() ? followers.get(from) : null;
         if (follower != null) {
             anyAnswered = true;
             follower.answeredNanos = server.env.monotonicNanos();
@@ -291,7 +292,7 @@ final class Replication {
     }
 
     private long roundAnswered(int id) {
-        Follower follower = followers.get(id);
+        FollowerProgress follower = followers.get(id);
         return id == server.self() ? round : follower == null ? 0 : follower.answeredRound;
     }
 
@@ -309,7 +310,7 @@ final class Replication {
     }
 
     private long matchIndex(int id) {
-        Follower follower = followers.get(id);
+        FollowerProgress follower = followers.get(id);
         return id == server.self() ? syncedIndex : follower == null ? 0 : follower.matchIndex;
     }
 }

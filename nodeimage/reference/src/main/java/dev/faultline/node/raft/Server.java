@@ -25,9 +25,9 @@ final class Server {
     final Snapshots snapshots;
     final ReadIndex readIndex;
     final LeaseReads lease;
-    final Transfer transfer;
+    final LeadershipTransfer transfer;
     final Membership membership;
-    final Room diskFull;
+    final DiskFullHandler diskFull;
     private final Sender sender;
 
     private long term;
@@ -52,9 +52,9 @@ final class Server {
         snapshots = new Snapshots(this);
         readIndex = new ReadIndex(this);
         lease = new LeaseReads(this);
-        transfer = new Transfer(this);
+        transfer = new LeadershipTransfer(this);
         membership = new Membership(this);
-        diskFull = new Room(this);
+        diskFull = new DiskFullHandler(this);
     }
 
     void start(Configuration initial) {

@@ -99,10 +99,10 @@ final class Snapshots {
     }
 
     /** Sends the follower's next chunk, and starts over if there is a newer snapshot. */
-    void sendChunk(Follower follower, long round) {
+    void sendChunk(FollowerProgress follower, long round) {
         SnapshotInfo info = server.store.snapshot().orElseThrow();
-        if (follower.mode != Follower.Mode.SNAPSHOT || follower.snapshotIndex != info.index()) {
-            follower.mode = Follower.Mode.SNAPSHOT;
+        if (follower.mode != FollowerProgress.Mode.SNAPSHOT || follower.snapshotIndex != info.index()) {
+            follower.mode = FollowerProgress.Mode.SNAPSHOT;
             follower.inFlight.clear();
             follower.snapshotIndex = info.index();
             follower.snapshotBytes = 0;
@@ -117,8 +117,10 @@ final class Snapshots {
     }
 
     void answered(int from, SnapshotReceived answer) {
-        Follower follower = server.replication.heardFrom(from, answer.round());
-        if (follower == null || follower.mode != Follower.Mode.SNAPSHOT || answer.index() != follower.snapshotIndex) {
+        FollowerProgress follower = server.replication.heardFrom(from, answer.round());
+        if (follower == null
+                || follower.mode != FollowerProgress.Mode.SNAPSHOT
+                || answer.index() != follower.snapshotIndex) {
             return;
         }
         if (answer.installed()) {

@@ -65,7 +65,7 @@ final class PeerLink {
                     protected void initChannel(Channel opened) {
                         Frames.addTo(opened.pipeline(), Frames.PEER_BYTES_MAX);
                         opened.pipeline().addLast(new ReadTimeoutHandler(SILENCE_MILLIS_MAX, TimeUnit.MILLISECONDS));
-                        opened.pipeline().addLast(new Ends());
+                        opened.pipeline().addLast(new LifecycleHandler());
                     }
                 })
                 .connect(address.unresolved())
@@ -100,7 +100,7 @@ final class PeerLink {
     }
 
     /** Handles the connection's lifecycle. The only incoming frames are pongs. */
-    private final class Ends extends SimpleChannelInboundHandler<ByteBuf> {
+    private final class LifecycleHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
         @Override
         public void channelActive(ChannelHandlerContext context) {

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 record RealEnv(
         int self,
         EventLoopGroup loop,
-        Steps steps,
+        ProgramInvoker steps,
         Peers peers,
         Clients clients,
         Storage storage,

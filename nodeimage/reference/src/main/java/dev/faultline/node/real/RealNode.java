@@ -37,13 +37,13 @@ final class RealNode implements AutoCloseable {
     private final NodeLog log;
     private final FileStorage storage;
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private final Steps steps;
+    private final ProgramInvoker steps;
     private final Peers peers;
     private final Clients clients;
     private final NodeProgram program;
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
-    private RealNode(NodeOptions options, NodeProgram program, FileStorage storage, Steps steps, NodeLog log) {
+    private RealNode(NodeOptions options, NodeProgram program, FileStorage storage, ProgramInvoker steps, NodeLog log) {
         this.options = options;
         this.program = program;
         this.storage = storage;
@@ -63,7 +63,7 @@ final class RealNode implements AutoCloseable {
     static RealNode start(NodeOptions options, NodeProgram program, PrintStream to, Consumer<Throwable> failed) {
         NodeLog log = new NodeLog(options.self(), to);
         FileStorage storage = FileStorage.open(options.data());
-        RealNode node = new RealNode(options, program, storage, new Steps(failed), log);
+        RealNode node = new RealNode(options, program, storage, new ProgramInvoker(failed), log);
         try {
             node.run();
         } catch (RuntimeException e) {

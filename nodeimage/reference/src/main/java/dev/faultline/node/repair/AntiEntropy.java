@@ -42,7 +42,7 @@ public final class AntiEntropy implements Part {
     private final Roster roster;
     private final Copies copies;
     private final Set<Bug> bugs;
-    private final Trees trees;
+    private final PeerMerkleTrees trees;
     private final Tombstones tombstones;
 
     /** The durable lower bound for new timestamps. */
@@ -51,7 +51,7 @@ public final class AntiEntropy implements Part {
     /** The peers whose last comparison finished without finding a difference. */
     private final SortedSet<Integer> equal = new TreeSet<>();
 
-    private @Nullable Comparison comparison;
+    private @Nullable TreeComparison comparison;
     private int lastPeer;
 
     public AntiEntropy(Port port, RepairOptions options, Roster roster, Copies copies, Set<Bug> bugs) {
@@ -61,7 +61,7 @@ public final class AntiEntropy implements Part {
         this.roster = roster;
         this.copies = copies;
         this.bugs = bugs;
-        this.trees = new Trees(env.self(), copies);
+        this.trees = new PeerMerkleTrees(env.self(), copies);
         this.tombstones = new Tombstones(
                 env.self(), copies, options.graceNanos(), env.random().nextLong() >>> 2);
     }
@@ -122,7 +122,7 @@ public final class AntiEntropy implements Part {
         Integer peer = nextPeer();
         if (peer != null) {
             lastPeer = peer;
-            comparison = new Comparison(
+            comparison = new TreeComparison(
                     peer,
                     env.random().nextLong() >>> 2,
                     copies,
@@ -145,7 +145,7 @@ public final class AntiEntropy implements Part {
         return peers.isEmpty() ? null : after.isEmpty() ? peers.first() : after.first();
     }
 
-    private void go(Comparison current) {
+    private void go(TreeComparison current) {
         RepairMessage next = current.next();
         if (next != null) {
             send(current.peer, next);
@@ -241,10 +241,10 @@ public final class AntiEntropy implements Part {
         RepairMessage message = RepairMessage.decode(from);
         promise(time);
         if (message instanceof Compare compare && serves(env.self())) {
-            send(peer, Comparison.answer(compare, trees.with(peer)));
+            send(peer, TreeComparison.answer(compare, trees.with(peer)));
         } else if (message instanceof Exchange exchange && serves(env.self())) {
             if (!serves(peer) || copies.merge(exchange.copies())) {
-                send(peer, Comparison.answer(exchange, copies));
+                send(peer, TreeComparison.answer(exchange, copies));
             }
         } else if (message instanceof Deleted deleted) {
             if (knows(deleted.tombstones())) {
@@ -260,7 +260,7 @@ public final class AntiEntropy implements Part {
     }
 
     private void answered(int peer, RepairMessage answer) {
-        Comparison current = comparison;
+        TreeComparison current = comparison;
         if (current == null) {
             return;
         }

@@ -60,30 +60,30 @@ final class MerkleTree {
         Node leaf = root;
         int digits = 0;
         while (leaf.parts != null) {
-            leaf = leaf.parts[Range.digit(hash, digits++)];
+            leaf = leaf.parts[HashRange.digit(hash, digits++)];
         }
         Long before = digest == null ? leaf.keys.remove(key) : leaf.keys.put(key, digest);
         long more = (digest == null ? 0 : digest) - (before == null ? 0 : before);
         int keys = (digest == null ? 0 : 1) - (before == null ? 0 : 1);
         Node next = root;
         for (int level = 0; level < digits; level++) {
-            Node part = next.parts == null ? leaf : next.parts[Range.digit(hash, level)];
+            Node part = next.parts == null ? leaf : next.parts[HashRange.digit(hash, level)];
             next.add(more, keys);
             next = part;
         }
         leaf.add(more, keys);
-        if (leaf.keys.size() > KEYS_MAX && digits < Range.DIGITS_MAX) {
+        if (leaf.keys.size() > KEYS_MAX && digits < HashRange.DIGITS_MAX) {
             divide(leaf, digits);
         }
     }
 
     private static void divide(Node node, int digits) {
-        Node[] parts = new Node[Range.PARTS];
+        Node[] parts = new Node[HashRange.PARTS];
         for (int digit = 0; digit < parts.length; digit++) {
             parts[digit] = new Node();
         }
         node.keys.forEach((key, digest) -> {
-            Node part = parts[Range.digit(hash(key), digits)];
+            Node part = parts[HashRange.digit(hash(key), digits)];
             part.keys.put(key, digest);
             part.add(digest, 1);
         });
@@ -91,40 +91,40 @@ final class MerkleTree {
         node.parts = parts;
     }
 
-    long digest(Range range) {
+    long digest(HashRange range) {
         return node(range).digest;
     }
 
-    int count(Range range) {
+    int count(HashRange range) {
         return node(range).count;
     }
 
     /** The digests of the copies in a range, by key. */
-    SortedMap<String, Long> keys(Range range) {
+    SortedMap<String, Long> keys(HashRange range) {
         Node node = node(range);
         if (node.parts == null) {
             return Collections.unmodifiableSortedMap(node.keys);
         }
         SortedMap<String, Long> all = new TreeMap<>();
-        for (int digit = 0; digit < Range.PARTS; digit++) {
+        for (int digit = 0; digit < HashRange.PARTS; digit++) {
             all.putAll(keys(range.part(digit)));
         }
         return all;
     }
 
-    private Node node(Range range) {
+    private Node node(HashRange range) {
         Node node = root;
         for (int digits = 0; digits < range.digits(); digits++) {
             if (node.parts == null) {
                 return within(node, range);
             }
-            node = node.parts[Range.digit(range.start(), digits)];
+            node = node.parts[HashRange.digit(range.start(), digits)];
         }
         return node;
     }
 
     /** Builds a temporary node for a subrange of a leaf. */
-    private static Node within(Node undivided, Range range) {
+    private static Node within(Node undivided, HashRange range) {
         Node part = new Node();
         undivided.keys.forEach((key, digest) -> {
             if (range.holds(hash(key))) {

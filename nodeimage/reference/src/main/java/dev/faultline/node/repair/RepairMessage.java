@@ -24,7 +24,7 @@ sealed interface RepairMessage {
     void encode(ByteWriter to);
 
     /** Asks which of these ranges have a different digest at the receiver. */
-    record Compare(long number, SortedMap<Range, Long> digests) implements RepairMessage {
+    record Compare(long number, SortedMap<HashRange, Long> digests) implements RepairMessage {
         @Override
         public void encode(ByteWriter to) {
             CollectionCodec.write(
@@ -38,7 +38,7 @@ sealed interface RepairMessage {
     }
 
     /** For each range that differs, the digests of its subranges, or of its keys if it has few. */
-    record Compared(long number, SortedMap<Range, Long> parts, SortedMap<Range, SortedMap<String, Long>> keys)
+    record Compared(long number, SortedMap<HashRange, Long> parts, SortedMap<HashRange, SortedMap<String, Long>> keys)
             implements RepairMessage {
         @Override
         public void encode(ByteWriter to) {
@@ -133,14 +133,14 @@ sealed interface RepairMessage {
         int kind = from.u8();
         return switch (kind) {
             case COMPARE ->
-                new Compare(from.varint(), CollectionCodec.readMap(from, Range::decode, ByteReader::fixed64));
+                new Compare(from.varint(), CollectionCodec.readMap(from, HashRange::decode, ByteReader::fixed64));
             case COMPARED ->
                 new Compared(
                         from.varint(),
-                        CollectionCodec.readMap(from, Range::decode, ByteReader::fixed64),
+                        CollectionCodec.readMap(from, HashRange::decode, ByteReader::fixed64),
                         CollectionCodec.readMap(
                                 from,
-                                Range::decode,
+                                HashRange::decode,
                                 keys -> CollectionCodec.readMap(keys, ByteReader::text, ByteReader::fixed64)));
             case EXCHANGE -> new Exchange(from.varint(), copies(from), CollectionCodec.readSet(from, ByteReader::text));
             case EXCHANGED -> new Exchanged(from.varint(), copies(from));

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 final class CatchUp {
     private static final int KEYS_AT_ONCE = 100;
 
-    private final CopyStore store;
-    private final Holders.Wire wire;
+    private final ReplicaStore store;
+    private final PreferenceList.Wire wire;
     private final int self;
 
     /** For each source node, the key after which its next page starts. */
@@ -22,7 +22,7 @@ final class CatchUp {
     private final Set<Integer> responders = new TreeSet<>();
     private boolean all;
 
-    CatchUp(CopyStore store, Holders.Wire wire, int self) {
+    CatchUp(ReplicaStore store, PreferenceList.Wire wire, int self) {
         this.store = store;
         this.wire = wire;
         this.self = self;

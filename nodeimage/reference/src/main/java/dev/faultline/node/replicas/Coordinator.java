@@ -22,13 +22,13 @@ final class Coordinator {
     private final Env env;
     private final ReplicaOptions options;
     private final long requestNanos;
-    private final CopyStore store;
-    private final Function<String, @Nullable Holders> holders;
-    private final Holders.Wire wire;
-    private final Plans plans;
+    private final ReplicaStore store;
+    private final Function<String, @Nullable PreferenceList> holders;
+    private final PreferenceList.Wire wire;
+    private final OperationPlanner plans;
     private final Set<Bug> bugs;
-    private final Set<Exchange> exchanges = new LinkedHashSet<>();
-    private final Map<Long, Poll> polls = new HashMap<>();
+    private final Set<CoordinatedOperation> exchanges = new LinkedHashSet<>();
+    private final Map<Long, QuorumRequest> polls = new HashMap<>();
 
     /** IDs start at random, so that a reply from before a restart does not match a new request. */
     private long lastId;
@@ -38,10 +38,10 @@ final class Coordinator {
             Env env,
             ReplicaOptions options,
             long requestNanos,
-            CopyStore store,
-            Function<String, @Nullable Holders> holders,
-            Holders.Wire wire,
-            Plans plans,
+            ReplicaStore store,
+            Function<String, @Nullable PreferenceList> holders,
+            PreferenceList.Wire wire,
+            OperationPlanner plans,
             Set<Bug> bugs) {
         this.env = env;
         this.options = options;
@@ -54,9 +54,9 @@ final class Coordinator {
         this.lastId = env.random().nextLong() >>> 2;
     }
 
-    /** Starts an operation at a consistency level; see {@link Plan#level}. */
+    /** Starts an operation at a consistency level; see {@link OperationPlan#level}. */
     void serve(Operation operation, @Nullable Level level, long seen, Service.Answer answer) {
-        Plan plan;
+        OperationPlan plan;
         try {
             plan = plans.of(operation, seen).at(level);
         } catch (UnsupportedOperationException e) {
@@ -65,14 +65,14 @@ final class Coordinator {
         }
         // This is twice the request timeout, so only a paused process reaches it.
         long deadline = env.monotonicNanos() + 2 * requestNanos;
-        Exchange exchange = new Exchange(this, plan, seen, answer, deadline);
+        CoordinatedOperation exchange = new CoordinatedOperation(this, plan, seen, answer, deadline);
         exchanges.add(exchange);
         exchange.begin();
     }
 
     /** Handles a reply from an owner or a fallback node. */
-    void take(int peer, CopyMessage.Reply reply) {
-        Poll poll = polls.get(reply.id());
+    void take(int peer, ReplicaMessage.Reply reply) {
+        QuorumRequest poll = polls.get(reply.id());
         if (poll != null && !over(poll.deadline)) {
             poll.take(peer, reply);
         }
@@ -80,18 +80,18 @@ final class Coordinator {
 
     /** Restarts the pending quorum requests after a change of ownership. */
     void moved() {
-        List.copyOf(exchanges).forEach(Exchange::move);
+        List.copyOf(exchanges).forEach(CoordinatedOperation::move);
     }
 
     /** Resumes the operations that wait for an epoch change. */
     void open() {
-        List.copyOf(exchanges).forEach(Exchange::open);
+        List.copyOf(exchanges).forEach(CoordinatedOperation::open);
     }
 
     // Support for exchanges.
 
     void later(Runnable action) {
-        env.after(requestNanos / Exchange.TIMES, action);
+        env.after(requestNanos / CoordinatedOperation.TIMES, action);
     }
 
     boolean over(long deadline) {
@@ -99,7 +99,7 @@ final class Coordinator {
     }
 
     @Nullable
-    Holders holders(String key) {
+    PreferenceList holders(String key) {
         return holders.apply(key);
     }
 
@@ -108,7 +108,7 @@ final class Coordinator {
      * few owners seem up, because only a blind write leaves partial effects then.
      */
     @Nullable
-    String obstacle(Plan plan, Holders all) {
+    String obstacle(OperationPlan plan, PreferenceList all) {
         if (options.sessions() == Sessions.BOUND && all.first().reachable(true) == 0) {
             return "n" + all.owners().get(0) + ", which alone serves " + plan.key() + ", is down";
         }
@@ -122,69 +122,71 @@ final class Coordinator {
         return options.quorum() == Quorum.SLOPPY || (writing && bugs.contains(Bug.SLOPPY_COUNTED_AS_STRICT));
     }
 
-    Poll read(Plan plan, Holders all, long deadline, Poll.Listener listener) {
+    QuorumRequest read(OperationPlan plan, PreferenceList all, long deadline, QuorumRequest.Listener listener) {
         boolean bound = options.sessions() == Sessions.BOUND;
-        Holders targets = bound ? all.first() : all;
+        PreferenceList targets = bound ? all.first() : all;
         int needed = plan.found(options, targets.owners().size());
         boolean sloppy = standInsCount(plan.writes()) && !bound;
-        Poll.Terms terms = new Poll.Terms(needed, false, sloppy, sloppy, bugs.contains(Bug.ANSWERS_COUNTED));
+        QuorumRequest.Terms terms =
+                new QuorumRequest.Terms(needed, false, sloppy, sloppy, bugs.contains(Bug.ANSWERS_COUNTED));
         long id = ++lastId;
-        return open(new Poll(
+        return open(new QuorumRequest(
                 id,
                 targets,
                 terms,
                 deadline,
-                owner -> new CopyMessage.Ask(id, owner, plan.writes(), plan.key()),
+                owner -> new ReplicaMessage.Ask(id, owner, plan.writes(), plan.key()),
                 listener));
     }
 
-    Poll put(Plan plan, Datum datum, Holders all, long deadline, Poll.Listener listener) {
-        Poll.Terms terms = new Poll.Terms(
+    QuorumRequest put(
+            OperationPlan plan, Datum datum, PreferenceList all, long deadline, QuorumRequest.Listener listener) {
+        QuorumRequest.Terms terms = new QuorumRequest.Terms(
                 plan.written(options, all.owners().size()),
                 options.sessions() == Sessions.BOUND,
                 options.hints(),
                 standInsCount(true),
                 bugs.contains(Bug.ANSWERS_COUNTED));
         long id = ++lastId;
-        return open(new Poll(
-                id, all, terms, deadline, owner -> CopyMessage.Put.one(id, owner, plan.key(), datum), listener));
+        return open(new QuorumRequest(
+                id, all, terms, deadline, owner -> ReplicaMessage.Put.one(id, owner, plan.key(), datum), listener));
     }
 
-    private Poll open(Poll poll) {
+    private QuorumRequest open(QuorumRequest poll) {
         polls.put(poll.id, poll);
         return poll;
     }
 
-    void close(@Nullable Poll poll) {
+    void close(@Nullable QuorumRequest poll) {
         if (poll != null) {
             polls.remove(poll.id);
         }
     }
 
-    void end(Exchange exchange) {
+    void end(CoordinatedOperation exchange) {
         exchanges.remove(exchange);
     }
 
     /** The value to send to the owners, or null if it must be persisted here first and the disk is full. */
     @Nullable
-    Datum write(Plan plan, @Nullable Datum found) {
+    Datum write(OperationPlan plan, @Nullable Datum found) {
         if (!plan.counts()) {
             return plan.written(found);
         }
-        Datum next =
-                plan.written(CopyStore.merge(found, store.of(CopyStore.WRITTEN).get(plan.key())));
-        return store.put(CopyStore.WRITTEN, Map.of(plan.key(), next)) ? next : null;
+        Datum next = plan.written(
+                ReplicaStore.merge(found, store.of(ReplicaStore.WRITTEN).get(plan.key())));
+        return store.put(ReplicaStore.WRITTEN, Map.of(plan.key(), next)) ? next : null;
     }
 
     /** Whether a read must write its result to a write quorum, so that later reads cannot return an older value. */
-    boolean writesBack(Poll read, Datum found) {
+    boolean writesBack(QuorumRequest read, Datum found) {
         return options.writeBack()
                 && options.sessions() == Sessions.FREE
                 && read.holding(found) < options.write().of(read.owners());
     }
 
     /** Whether a write needs no further retries or hints. */
-    boolean done(Poll poll) {
+    boolean done(QuorumRequest poll) {
         return !options.hints() || poll.settled();
     }
 
@@ -193,7 +195,7 @@ final class Coordinator {
         if (options.readRepair() && (copy == null || !copy.merge(found).equals(copy))) {
             // The seeded bug gives the value a new timestamp, so it can overwrite a later write.
             Datum given = bugs.contains(Bug.OLDER_VALUE_REPAIRED) ? plans.stampedAgain(found) : found;
-            wire.tell(owner, CopyMessage.Put.one(0, owner, key, given));
+            wire.tell(owner, ReplicaMessage.Put.one(0, owner, key, given));
         }
     }
 }

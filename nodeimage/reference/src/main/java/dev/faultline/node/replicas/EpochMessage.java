@@ -66,7 +66,7 @@ sealed interface EpochMessage extends Message {
 
         @Override
         public String toString() {
-            return "prepare " + Succession.text(ballot);
+            return "prepare " + ReconfigurationPaxos.text(ballot);
         }
     }
 
@@ -91,8 +91,8 @@ sealed interface EpochMessage extends Message {
 
         @Override
         public String toString() {
-            return "promise " + Succession.text(promised)
-                    + (accepted == 0 ? "" : ", accepted " + members + " by " + Succession.text(accepted));
+            return "promise " + ReconfigurationPaxos.text(promised)
+                    + (accepted == 0 ? "" : ", accepted " + members + " by " + ReconfigurationPaxos.text(accepted));
         }
     }
 
@@ -112,7 +112,7 @@ sealed interface EpochMessage extends Message {
 
         @Override
         public String toString() {
-            return "accept " + members + " by " + Succession.text(ballot);
+            return "accept " + members + " by " + ReconfigurationPaxos.text(ballot);
         }
     }
 
@@ -132,7 +132,7 @@ sealed interface EpochMessage extends Message {
 
         @Override
         public String toString() {
-            return "accepted by " + Succession.text(ballot);
+            return "accepted by " + ReconfigurationPaxos.text(ballot);
         }
     }
 
@@ -177,7 +177,7 @@ sealed interface EpochMessage extends Message {
 
         @Override
         public void encode(ByteWriter to) {
-            CopyMessage.write(copies, to.text(after).bool(last));
+            ReplicaMessage.write(copies, to.text(after).bool(last));
         }
 
         @Override
@@ -195,7 +195,7 @@ sealed interface EpochMessage extends Message {
             case Accept.KIND -> new Accept(from.varint(), Epoch.nodes(from));
             case Accepted.KIND -> new Accepted(from.varint());
             case Fetch.KIND -> new Fetch(from.bool(), from.text());
-            case Page.KIND -> new Page(from.text(), from.bool(), CopyMessage.copies(from));
+            case Page.KIND -> new Page(from.text(), from.bool(), ReplicaMessage.copies(from));
             default -> throw new MalformedException("no message of kind " + kind);
         };
     }

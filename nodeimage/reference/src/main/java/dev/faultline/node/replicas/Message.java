@@ -5,7 +5,7 @@ import dev.faultline.node.wire.ByteWriter;
 import dev.faultline.node.wire.MalformedException;
 
 /** A message of the replication protocol. */
-sealed interface Message permits CopyMessage, EpochMessage {
+sealed interface Message permits ReplicaMessage, EpochMessage {
 
     /** The message's type tag. */
     int kind();
@@ -16,7 +16,8 @@ sealed interface Message permits CopyMessage, EpochMessage {
     static Message decode(ByteReader from) {
         int kind = from.u8();
         Message message = switch (kind) {
-            case CopyMessage.Ask.KIND, CopyMessage.Put.KIND, CopyMessage.Reply.KIND -> CopyMessage.decode(kind, from);
+            case ReplicaMessage.Ask.KIND, ReplicaMessage.Put.KIND, ReplicaMessage.Reply.KIND ->
+                ReplicaMessage.decode(kind, from);
             case EpochMessage.Greet.KIND,
                     EpochMessage.Follow.KIND,
                     EpochMessage.Prepare.KIND,

@@ -14,12 +14,12 @@ final class OwnEpoch {
 
     private final int self;
     private final int copies;
-    private final CopyStore store;
+    private final ReplicaStore store;
     private final boolean servesEarly;
 
     private Epoch epoch = Epoch.NONE;
     private Rings rings;
-    private Lack lack = Lack.NOTHING;
+    private MissingData lack = MissingData.NOTHING;
 
     /** Whether it has all of its data from the previous epoch, so that other nodes may fetch from it. */
     private boolean source;
@@ -27,14 +27,14 @@ final class OwnEpoch {
     /** Whether it may hold copies of keys that it does not own any more. */
     private boolean leftovers;
 
-    private enum Lack {
+    private enum MissingData {
         NOTHING,
         /** Copies of keys that it did not own in the epoch before. */
         GAINED,
         ALL
     }
 
-    OwnEpoch(int self, int copies, CopyStore store, Set<Bug> bugs) {
+    OwnEpoch(int self, int copies, ReplicaStore store, Set<Bug> bugs) {
         this.self = self;
         this.copies = copies;
         this.store = store;
@@ -56,17 +56,17 @@ final class OwnEpoch {
 
     /** Whether it has all the data that it owns. */
     boolean whole() {
-        return lack == Lack.NOTHING;
+        return lack == MissingData.NOTHING;
     }
 
     /** Whether it must also fetch the keys that it owned in the previous epoch, because it never caught up in it. */
     boolean lacksAll() {
-        return lack == Lack.ALL;
+        return lack == MissingData.ALL;
     }
 
     /** Whether it can serve reads of a key. */
     boolean has(String key) {
-        return whole() || (lack == Lack.GAINED && rings.ownersBefore(key).contains(self));
+        return whole() || (lack == MissingData.GAINED && rings.ownersBefore(key).contains(self));
     }
 
     boolean source() {
@@ -89,7 +89,7 @@ final class OwnEpoch {
     void apply(int kind, ByteReader change) {
         switch (kind) {
             case FOLLOWED -> enter(Epoch.decode(change));
-            case CAUGHT_UP -> lack = Lack.NOTHING;
+            case CAUGHT_UP -> lack = MissingData.NOTHING;
             default -> {
                 source = false;
                 leftovers = false;
@@ -104,9 +104,9 @@ final class OwnEpoch {
         source = follows && whole();
         leftovers = next.number() > 1;
         if (!next.has(self) || next.number() == 1 || servesEarly) {
-            lack = Lack.NOTHING;
+            lack = MissingData.NOTHING;
         } else {
-            lack = source ? Lack.GAINED : Lack.ALL;
+            lack = source ? MissingData.GAINED : MissingData.ALL;
         }
         epoch = next;
         rings = new Rings(next, copies);
@@ -124,7 +124,7 @@ final class OwnEpoch {
     void load(ByteReader from) {
         epoch = Epoch.decode(from);
         rings = new Rings(epoch, copies);
-        lack = Lack.values()[from.u8()];
+        lack = MissingData.values()[from.u8()];
         source = from.bool();
         leftovers = from.bool();
     }

@@ -20,10 +20,10 @@ public final class Replicas implements Part, Service {
     private final Port port;
     private final int self;
     private final ReplicaOptions options;
-    private final CopyStore store;
-    private final Epochs epochs;
+    private final ReplicaStore store;
+    private final EpochTransitions epochs;
     private final Coordinator coordinator;
-    private final Handback handoff;
+    private final HintedHandoff handoff;
     private final Copies copies;
 
     /**
@@ -37,9 +37,9 @@ public final class Replicas implements Part, Service {
         this.port = port;
         this.self = port.env().self();
         this.options = options;
-        this.store = new CopyStore(port, bugs);
-        this.epochs = new Epochs(port, options, roster, store, this::send, caughtUp, new Moves(), bugs);
-        Stamps stamps = new Stamps(port.env(), options.versions(), bugs);
+        this.store = new ReplicaStore(port, bugs);
+        this.epochs = new EpochTransitions(port, options, roster, store, this::send, caughtUp, new Moves(), bugs);
+        WriteTimestamps stamps = new WriteTimestamps(port.env(), options.versions(), bugs);
         this.coordinator = new Coordinator(
                 port.env(),
                 options,
@@ -47,10 +47,10 @@ public final class Replicas implements Part, Service {
                 store,
                 epochs::holders,
                 this::send,
-                new Plans(self, options, stamps),
+                new OperationPlanner(self, options, stamps),
                 bugs);
-        this.handoff = new Handback(port.env(), store, epochs::owners, roster, this::send, bugs);
-        this.copies = new Mended(self, store, epochs, stamps);
+        this.handoff = new HintedHandoff(port.env(), store, epochs::owners, roster, this::send, bugs);
+        this.copies = new AntiEntropyAdapter(self, store, epochs, stamps);
     }
 
     /** This node's replicas, for anti-entropy repair. */
@@ -58,7 +58,7 @@ public final class Replicas implements Part, Service {
         return copies;
     }
 
-    private final class Moves implements Epochs.Listener {
+    private final class Moves implements EpochTransitions.Listener {
         @Override
         public void moved() {
             handoff.moved();
@@ -116,19 +116,19 @@ public final class Replicas implements Part, Service {
     }
 
     private void take(int peer, Message message) {
-        if (message instanceof CopyMessage.Ask request) {
+        if (message instanceof ReplicaMessage.Ask request) {
             boolean hints = options.quorum() == ReplicaOptions.Quorum.SLOPPY;
             boolean can = epochs.own().has(request.key()) && (!request.toWrite() || store.hasSpace());
             send(
                     peer,
-                    new CopyMessage.Reply(
+                    new ReplicaMessage.Reply(
                             request.id(), request.owner(), can, can ? store.find(request.key(), hints) : null));
-        } else if (message instanceof CopyMessage.Put put) {
+        } else if (message instanceof ReplicaMessage.Put put) {
             boolean kept = store.put(put.owner(), put.copies());
             if (put.id() != 0) {
-                send(peer, new CopyMessage.Reply(put.id(), put.owner(), kept, null));
+                send(peer, new ReplicaMessage.Reply(put.id(), put.owner(), kept, null));
             }
-        } else if (message instanceof CopyMessage.Reply reply) {
+        } else if (message instanceof ReplicaMessage.Reply reply) {
             coordinator.take(peer, reply);
             handoff.take(peer, reply);
         } else if (message instanceof EpochMessage about) {

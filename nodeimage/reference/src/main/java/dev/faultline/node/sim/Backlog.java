@@ -17,18 +17,18 @@ final class Backlog {
 
     private final ArrayDeque<Item> items = new ArrayDeque<>();
 
-    private record Item(long sender, Work work) {}
+    private record Item(long sender, ProcessEvent work) {}
 
     boolean isEmpty() {
         return items.isEmpty();
     }
 
-    void add(long sender, Work work) {
+    void add(long sender, ProcessEvent work) {
         items.add(new Item(sender, work));
     }
 
     @Nullable
-    Work poll() {
+    ProcessEvent poll() {
         Item item = items.poll();
         return item == null ? null : item.work();
     }

@@ -12,10 +12,10 @@ final class Host {
     final WorldOptions options;
     final SimulatedNetwork network;
     final Observers observers;
-    final Pace localTime;
+    final ProcessLocalTime localTime;
     final SimulatedClock clock;
     final SimulatedDisk disk;
-    final Rules rules;
+    final OptInBehaviors rules;
     /** Randomizes the order in which a process reads its backlog. */
     final Dice sockets;
 
@@ -46,7 +46,7 @@ final class Host {
         this.connections = connections;
         rules = network.rules;
         sockets = dice("sockets");
-        localTime = new Pace(agenda);
+        localTime = new ProcessLocalTime(agenda);
         clock = new SimulatedClock(localTime, dice("clock"), options);
         disk = new SimulatedDisk(
                 localTime, options, dice("disk's latency"), dice("disk's errors"), dice("disk's losses"));

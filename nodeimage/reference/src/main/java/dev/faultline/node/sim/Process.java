@@ -78,7 +78,7 @@ final class Process implements Env {
     }
 
     void message(Packet packet) {
-        Work work = packet.link.from == 0
+        ProcessEvent work = packet.link.from == 0
                 ? p -> p.request(packet.client, packet.bytes)
                 : p -> p.receive(packet.link.from, packet.bytes);
         if (ready()) {
@@ -109,7 +109,7 @@ final class Process implements Env {
     }
 
     /** Fires a timer, or reschedules it if the node's clock has slowed down since it was set. */
-    void ring(Alarm alarm, long due) {
+    void ring(ProcessTimer alarm, long due) {
         if (ended) {
             return;
         }
@@ -145,7 +145,7 @@ final class Process implements Env {
         return !paused && waiting.isEmpty() && host.agenda.nanos() >= busyUntil && failure == null;
     }
 
-    private void await(long sender, Work work) {
+    private void await(long sender, ProcessEvent work) {
         waiting.add(sender, work);
         planDrain();
     }
@@ -170,8 +170,8 @@ final class Process implements Env {
             waiting.shuffle(host.sockets);
         }
         stalled = false;
-        Work work = waiting.poll();
-        while (work instanceof Alarm alarm && alarm.cancelled()) {
+        ProcessEvent work = waiting.poll();
+        while (work instanceof ProcessTimer alarm && alarm.cancelled()) {
             work = waiting.poll();
         }
         if (work != null) {
@@ -180,8 +180,8 @@ final class Process implements Env {
         planDrain();
     }
 
-    private void perform(Work work) {
-        Pace localTime = host.localTime;
+    private void perform(ProcessEvent work) {
+        ProcessLocalTime localTime = host.localTime;
         localTime.reset();
         long cost = host.options.processingNanos();
         if (host.slowness > 1) {
@@ -213,9 +213,9 @@ final class Process implements Env {
         }
     }
 
-    private void requireNoSpinning(Work work) {
+    private void requireNoSpinning(ProcessEvent work) {
         long now = host.agenda.nanos() / 1_000_000_000;
-        timers = (now == second ? timers : 0) + (work instanceof Alarm ? 1 : -10);
+        timers = (now == second ? timers : 0) + (work instanceof ProcessTimer ? 1 : -10);
         second = now;
         if (timers > TIMERS_MAX) {
             throw new IllegalStateException(
@@ -272,7 +272,7 @@ final class Process implements Env {
     @Override
     public Timer after(long nanos, Runnable action) {
         long due = host.clock.monotonicNanos() + Math.max(nanos, 0);
-        Alarm alarm = new Alarm(this, due, action);
+        ProcessTimer alarm = new ProcessTimer(this, due, action);
         host.agenda.at(host.clock.nanosAt(due), alarm);
         return alarm;
     }

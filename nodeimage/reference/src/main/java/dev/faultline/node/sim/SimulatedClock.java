@@ -24,7 +24,7 @@ public final class SimulatedClock {
         FREEZE
     }
 
-    private final Pace localTime;
+    private final ProcessLocalTime localTime;
     private final long epoch;
     private final long ownOffset;
     private final double ownDrift;
@@ -40,7 +40,7 @@ public final class SimulatedClock {
     private double faultDrift;
     private long period;
 
-    SimulatedClock(Pace localTime, Dice dice, WorldOptions options) {
+    SimulatedClock(ProcessLocalTime localTime, Dice dice, WorldOptions options) {
         this.localTime = localTime;
         epoch = options.epochNanos();
         ownOffset = (long) (options.skewNanosMax() * (2 * dice.nextDouble() - 1));

@@ -10,9 +10,9 @@ final class SimulatedDirectory {
     /** A hash map, because every write looks up a file. Use {@link #names} for a deterministic order. */
     final Map<String, SimulatedFile> files = new HashMap<>();
 
-    final ChangeLog unsynced = new ChangeLog();
+    final UnsyncedUndoLog unsynced = new UnsyncedUndoLog();
 
-    private record Entry(String words, Runnable undoing) implements ChangeLog.Change {
+    private record Entry(String words, Runnable undoing) implements UnsyncedUndoLog.Change {
         @Override
         public void undo() {
             undoing.run();
@@ -50,7 +50,7 @@ final class SimulatedDirectory {
 
     /** Keeps a random prefix of the unsynced changes, and returns descriptions of the lost ones. */
     List<String> crash(PowerLoss loss, Dice dice) {
-        List<ChangeLog.Change> changes = unsynced.changes();
+        List<UnsyncedUndoLog.Change> changes = unsynced.changes();
         int kept = changes.isEmpty() || loss == PowerLoss.TOTAL ? 0 : dice.nextInt(changes.size() + 1);
         unsynced.cutTo(kept);
         return changes.stream()

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
 public final class SimulatedDisk implements Storage {
-    private final Pace localTime;
+    private final ProcessLocalTime localTime;
     private final WorldOptions options;
     private final Dice latency;
     private final Dice failing;
@@ -40,7 +40,7 @@ public final class SimulatedDisk implements Storage {
     private long writeErrors;
     private long syncErrors;
 
-    SimulatedDisk(Pace localTime, WorldOptions options, Dice latency, Dice failing, Dice losing) {
+    SimulatedDisk(ProcessLocalTime localTime, WorldOptions options, Dice latency, Dice failing, Dice losing) {
         this.localTime = localTime;
         this.options = options;
         this.latency = latency;
@@ -53,7 +53,7 @@ public final class SimulatedDisk implements Storage {
     public static SimulatedDisk alone(RandomGenerator dice) {
         Dice draws = new Dice(dice);
         WorldOptions options = WorldOptions.instant();
-        return new SimulatedDisk(new Pace(new EventQueue()), options, draws, draws, draws);
+        return new SimulatedDisk(new ProcessLocalTime(new EventQueue()), options, draws, draws, draws);
     }
 
     // The process's operations.
@@ -151,7 +151,7 @@ public final class SimulatedDisk implements Storage {
         }
     }
 
-    private boolean sync(ChangeLog log) {
+    private boolean sync(UnsyncedUndoLog log) {
         long began = settle();
         log.settle(localTime.settled());
         long takes = (long) ((options.syncNanosBase() + latency.tail(options.syncNanosTail())) * faults.factor)

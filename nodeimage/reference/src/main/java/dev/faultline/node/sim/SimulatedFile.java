@@ -11,13 +11,13 @@ final class SimulatedFile {
 
     private byte[] bytes = {};
     private int size;
-    final ChangeLog unsynced = new ChangeLog();
+    final UnsyncedUndoLog unsynced = new UnsyncedUndoLog();
     /**
      * The ranges (start, end) that a failed sync marked clean without writing. They are readable until a power failure.
      */
     private final List<int[]> holes = new ArrayList<>();
 
-    private final class Append implements ChangeLog.Change {
+    private final class Append implements UnsyncedUndoLog.Change {
         private final int before;
         private final int after;
 
@@ -63,7 +63,7 @@ final class SimulatedFile {
     }
 
     /** A truncation. It saves the removed bytes, because later appends may overwrite them. */
-    private final class Truncation implements ChangeLog.Change {
+    private final class Truncation implements UnsyncedUndoLog.Change {
         private final int after;
         private final byte[] behind;
 
@@ -121,7 +121,7 @@ final class SimulatedFile {
      * al., Can applications recover from fsync failures?, ATC 2020). About half of the appends never reach the disk.
      */
     void failSync(Dice dice, boolean losesSynced) {
-        for (ChangeLog.Change change : losesSynced ? unsynced.changes() : unsynced.sinceLastSync()) {
+        for (UnsyncedUndoLog.Change change : losesSynced ? unsynced.changes() : unsynced.sinceLastSync()) {
             if (change instanceof Append append && dice.nextBoolean()) {
                 holes.add(new int[] {append.before, append.after});
             }
@@ -135,7 +135,7 @@ final class SimulatedFile {
     /** Keeps the durable data and a random part of the rest. */
     CrashReport.FileLoss crash(String name, PowerLoss loss, Dice dice) {
         int before = size;
-        List<ChangeLog.Change> changes = unsynced.changes();
+        List<UnsyncedUndoLog.Change> changes = unsynced.changes();
         int kept = kept(changes, loss, dice);
         boolean tears = loss == PowerLoss.TEARING;
         int[] torn = {0, 0};
@@ -165,7 +165,7 @@ final class SimulatedFile {
     }
 
     /** The number of changes, from the oldest on, that survive intact. */
-    private static int kept(List<ChangeLog.Change> changes, PowerLoss loss, Dice dice) {
+    private static int kept(List<UnsyncedUndoLog.Change> changes, PowerLoss loss, Dice dice) {
         if (changes.isEmpty() || loss == PowerLoss.TOTAL) {
             return 0;
         }
@@ -194,7 +194,7 @@ final class SimulatedFile {
     /** The length of the durable prefix that no unsynced change affects. */
     int durable() {
         int least = size;
-        for (ChangeLog.Change change : unsynced.changes()) {
+        for (UnsyncedUndoLog.Change change : unsynced.changes()) {
             least = Math.min(least, change instanceof Append append ? append.before : ((Truncation) change).after);
         }
         return least;

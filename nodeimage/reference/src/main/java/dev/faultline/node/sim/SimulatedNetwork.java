@@ -32,7 +32,7 @@ public final class SimulatedNetwork {
         void lost(Packet packet, Drop reason);
     }
 
-    final Rules rules = new Rules();
+    final OptInBehaviors rules = new OptInBehaviors();
     final PeerConnections peers;
 
     /** The links on which a cut has stopped messages. */

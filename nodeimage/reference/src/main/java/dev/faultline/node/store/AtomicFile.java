@@ -31,7 +31,7 @@ final class AtomicFile {
             }
             throw e;
         }
-        Failures.asFailed(() -> {
+        StorageFailures.asFailed(() -> {
             storage.sync(temporary);
             storage.rename(temporary, name);
             storage.syncDirectory();

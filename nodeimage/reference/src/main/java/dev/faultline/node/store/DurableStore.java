@@ -65,11 +65,11 @@ public final class DurableStore implements RaftStore {
         SyncedMarks marks = SyncedMarks.read(storage);
         if (storage.size(StateFile.NAME) < 0) {
             requireNothing(segments, hasSnapshot, marks);
-            StateFile.write(storage, HardState.NEW, Mark.NONE);
+            StateFile.write(storage, HardState.NEW, SyncedMark.NONE);
         }
         StateFile.Content content = StateFile.read(storage, checked);
         SnapshotFile snapshot = hasSnapshot ? SnapshotFile.read(storage, checked) : null;
-        Mark synced = content.mark().compareTo(marks.latest()) > 0 ? content.mark() : marks.latest();
+        SyncedMark synced = content.mark().compareTo(marks.latest()) > 0 ? content.mark() : marks.latest();
         RecoveredLog found = new LogRecovery(storage, synced, bugs, events).recover(segments);
         SegmentLog log = new SegmentLog(storage, marks, segmentBytes, found);
         DurableStore store = new DurableStore(storage, log, found.entries(), content.state(), snapshot);

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 /** Replays the log segments at startup. It truncates a torn tail, and rejects any other damage. */
 final class LogRecovery {
     private final Storage storage;
-    private final Mark synced;
+    private final SyncedMark synced;
     private final Set<Bug> bugs;
     private final Consumer<Env.Event> events;
     private final EntryList entries = new EntryList();
     private @Nullable LogRecord latest;
 
-    LogRecovery(Storage storage, Mark synced, Set<Bug> bugs, Consumer<Env.Event> events) {
+    LogRecovery(Storage storage, SyncedMark synced, Set<Bug> bugs, Consumer<Env.Event> events) {
         this.storage = storage;
         this.synced = synced;
         this.bugs = bugs;
@@ -61,7 +61,7 @@ final class LogRecovery {
                 throw new CorruptStorageException(
                         file + " at " + at + ": a record is damaged, and newer segments are there");
             }
-            Damage.requireCrash(segment, bytes, at, known);
+            TornTailDetector.requireCrash(segment, bytes, at, known);
             reportTorn(file, at, bytes.limit());
         }
         if (last && (at > known || at < bytes.limit())) {

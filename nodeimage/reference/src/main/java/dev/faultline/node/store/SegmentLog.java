@@ -41,7 +41,7 @@ final class SegmentLog {
     void adopt(long last, long lastTerm) {
         sync(last, lastTerm);
         if (!marks.latest().equals(mark())) {
-            Failures.ifSpace(() -> marks.rewrite(mark()));
+            StorageFailures.ifSpace(() -> marks.rewrite(mark()));
         }
     }
 
@@ -88,8 +88,8 @@ final class SegmentLog {
         if (!unsynced) {
             return;
         }
-        Failures.ifSpace(() -> put(LogRecord.Type.SEAL, last, lastTerm));
-        Failures.asFailed(() -> storage.sync(active().name()));
+        StorageFailures.ifSpace(() -> put(LogRecord.Type.SEAL, last, lastTerm));
+        StorageFailures.asFailed(() -> storage.sync(active().name()));
         unsynced = false;
         note();
     }
@@ -114,8 +114,8 @@ final class SegmentLog {
     }
 
     /** How far it is synced. */
-    Mark mark() {
-        return unsynced ? marks.latest() : new Mark(active().number(), size);
+    SyncedMark mark() {
+        return unsynced ? marks.latest() : new SyncedMark(active().number(), size);
     }
 
     private void delete(Segment segment) {
@@ -128,7 +128,7 @@ final class SegmentLog {
     }
 
     private void note() {
-        Failures.ifSpace(() -> marks.note(mark()));
+        StorageFailures.ifSpace(() -> marks.note(mark()));
     }
 
     private void put(LogRecord.Type type, long index, long term) {

@@ -21,12 +21,12 @@ record SnapshotFile(SnapshotInfo info, byte[] state) {
                 .put(configuration)
                 .put(state)
                 .flip();
-        AtomicFile.write(storage, NAME, Sealed.seal(content));
+        AtomicFile.write(storage, NAME, ChecksumEnvelope.seal(content));
     }
 
     static SnapshotFile read(Storage storage, boolean checked) {
-        ByteBuffer content = Sealed.open(storage, NAME, BYTES_MIN, checked);
-        Versions.require(NAME, VERSION, content.getInt());
+        ByteBuffer content = ChecksumEnvelope.open(storage, NAME, BYTES_MIN, checked);
+        FormatVersions.require(NAME, VERSION, content.getInt());
         long index = content.getLong();
         long term = content.getLong();
         int length = content.getInt();

@@ -4,7 +4,7 @@ import dev.faultline.node.Storage;
 import dev.faultline.node.raft.HardState;
 import java.nio.ByteBuffer;
 
-/** The file with the term and vote. It also holds a {@link Mark}, at no cost because it is synced anyway. */
+/** The file with the term and vote. It also holds a {@link SyncedMark}, at no cost because it is synced anyway. */
 final class StateFile {
     static final String NAME = "state";
     private static final int BYTES = Integer.BYTES + Long.BYTES + Integer.BYTES + 2 * Long.BYTES;
@@ -12,9 +12,9 @@ final class StateFile {
 
     private StateFile() {}
 
-    record Content(HardState state, Mark mark) {}
+    record Content(HardState state, SyncedMark mark) {}
 
-    static void write(Storage storage, HardState state, Mark mark) {
+    static void write(Storage storage, HardState state, SyncedMark mark) {
         ByteBuffer content = ByteBuffer.allocate(BYTES)
                 .putInt(VERSION)
                 .putLong(state.term())
@@ -22,13 +22,13 @@ final class StateFile {
                 .putLong(mark.segment())
                 .putLong(mark.length())
                 .flip();
-        AtomicFile.write(storage, NAME, Sealed.seal(content));
+        AtomicFile.write(storage, NAME, ChecksumEnvelope.seal(content));
     }
 
     static Content read(Storage storage, boolean checked) {
-        ByteBuffer content = Sealed.open(storage, NAME, BYTES, checked);
-        Versions.require(NAME, VERSION, content.getInt());
+        ByteBuffer content = ChecksumEnvelope.open(storage, NAME, BYTES, checked);
+        FormatVersions.require(NAME, VERSION, content.getInt());
         HardState state = new HardState(content.getLong(), content.getInt());
-        return new Content(state, new Mark(content.getLong(), content.getLong()));
+        return new Content(state, new SyncedMark(content.getLong(), content.getLong()));
     }
 }

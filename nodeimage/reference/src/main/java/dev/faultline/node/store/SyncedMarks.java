@@ -15,9 +15,9 @@ final class SyncedMarks {
 
     private final Storage storage;
     private long size;
-    private Mark latest;
+    private SyncedMark latest;
 
-    private SyncedMarks(Storage storage, long size, Mark latest) {
+    private SyncedMarks(Storage storage, long size, SyncedMark latest) {
         this.storage = storage;
         this.size = size;
         this.latest = latest;
@@ -27,23 +27,23 @@ final class SyncedMarks {
     static SyncedMarks read(Storage storage) {
         long size = Math.max(0, storage.size(NAME));
         ByteBuffer bytes = ByteBuffer.wrap(size == 0 ? new byte[0] : storage.read(NAME, 0, Math.toIntExact(size)));
-        Mark latest = Mark.NONE;
+        SyncedMark latest = SyncedMark.NONE;
         while (bytes.remaining() >= BYTES) {
             int checksum = bytes.getInt();
-            if (Sealed.checksum(bytes.slice(bytes.position(), 2 * Long.BYTES)) != checksum) {
+            if (ChecksumEnvelope.checksum(bytes.slice(bytes.position(), 2 * Long.BYTES)) != checksum) {
                 break;
             }
-            Mark mark = new Mark(bytes.getLong(), bytes.getLong());
+            SyncedMark mark = new SyncedMark(bytes.getLong(), bytes.getLong());
             latest = latest.compareTo(mark) < 0 ? mark : latest;
         }
         return new SyncedMarks(storage, size, latest);
     }
 
-    Mark latest() {
+    SyncedMark latest() {
         return latest;
     }
 
-    void note(Mark mark) {
+    void note(SyncedMark mark) {
         latest = mark;
         if (size >= SIZE_MAX) {
             rewrite(mark);
@@ -55,17 +55,17 @@ final class SyncedMarks {
     }
 
     /** Replaces the file with one mark, which is durable on return. */
-    void rewrite(Mark mark) {
+    void rewrite(SyncedMark mark) {
         latest = mark;
         AtomicFile.write(storage, NAME, encode(mark));
         size = BYTES;
     }
 
-    private static byte[] encode(Mark mark) {
+    private static byte[] encode(SyncedMark mark) {
         ByteBuffer content = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(mark.segment())
                 .putLong(mark.length())
                 .flip();
-        return Sealed.seal(content);
+        return ChecksumEnvelope.seal(content);
     }
 }

@@ -46,7 +46,7 @@ public final class Takeover implements Part, Service {
     private final TakeoverOptions options;
     private final Balance.Chooser chooser;
     private final boolean comparing;
-    private final Figures figures = new Figures();
+    private final FailoverMetrics figures = new FailoverMetrics();
 
     /** Tasks that are not done, as far as this node knows. */
     private final TreeMap<Long, Open> open = new TreeMap<>();

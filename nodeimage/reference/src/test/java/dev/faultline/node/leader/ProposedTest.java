@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ProposedTest {
     private static final byte[] RESULT = Response.Ok.of(1).toBytes();
 
-    private final Proposed proposed = new Proposed();
+    private final PendingProposals proposed = new PendingProposals();
     private final List<Outcome> outcomes = new ArrayList<>();
 
     @Test

@@ -13,16 +13,16 @@ import org.junit.jupiter.api.Test;
 
 class MerkleTreeTest {
 
-    private static SortedMap<String, Long> within(Range range, Map<String, Long> all) {
+    private static SortedMap<String, Long> within(HashRange range, Map<String, Long> all) {
         SortedMap<String, Long> some = new TreeMap<>(all);
         some.keySet().removeIf(key -> !range.holds(MerkleTree.hash(key)));
         return some;
     }
 
-    private static Range range(Random random) {
-        Range range = Range.ALL;
+    private static HashRange range(Random random) {
+        HashRange range = HashRange.ALL;
         for (int digits = random.nextInt(5); digits > 0; digits--) {
-            range = range.part(random.nextInt(Range.PARTS));
+            range = range.part(random.nextInt(HashRange.PARTS));
         }
         return range;
     }
@@ -46,7 +46,7 @@ class MerkleTreeTest {
                     tree.set(key, digest);
                 }
                 if (step % 50 == 0) {
-                    Range range = range(random);
+                    HashRange range = range(random);
                     SortedMap<String, Long> some = within(range, model);
                     assertThat(tree.keys(range)).as("seed %s", seed).isEqualTo(some);
                     assertThat(tree.count(range)).isEqualTo(some.size());
@@ -73,9 +73,9 @@ class MerkleTreeTest {
         keys.forEach(key -> other.set(key, MerkleTree.hash(key)));
         Random random = new Random(2);
         for (int i = 0; i < 1_000; i++) {
-            Range range = range(random);
+            HashRange range = range(random);
             assertThat(one.digest(range)).isEqualTo(other.digest(range));
         }
-        assertThat(one.count(Range.ALL)).isEqualTo(5_000);
+        assertThat(one.count(HashRange.ALL)).isEqualTo(5_000);
     }
 }

@@ -20,15 +20,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RepairMessageTest {
-    private static final Range PART = Range.ALL.part(15).part(3);
+    private static final HashRange PART = HashRange.ALL.part(15).part(3);
 
     static Stream<RepairMessage> messages() {
         return Stream.of(
-                new RepairMessage.Compare(7, new TreeMap<>(Map.of(Range.ALL, -1L, PART, 5L))),
+                new RepairMessage.Compare(7, new TreeMap<>(Map.of(HashRange.ALL, -1L, PART, 5L))),
                 new RepairMessage.Compared(
                         1L << 61,
                         new TreeMap<>(Map.of(PART, 9L)),
-                        new TreeMap<>(Map.of(Range.ALL.part(0), new TreeMap<>(Map.of("k", -3L))))),
+                        new TreeMap<>(Map.of(HashRange.ALL.part(0), new TreeMap<>(Map.of("k", -3L))))),
                 new RepairMessage.Exchange(
                         3, new TreeMap<>(Map.of("s", Elements.of(-5, 5))), new TreeSet<>(List.of("a", "b"))),
                 new RepairMessage.Exchanged(4, new TreeMap<>(Map.of("r", new Register(new Stamp(9, 2), null)))),

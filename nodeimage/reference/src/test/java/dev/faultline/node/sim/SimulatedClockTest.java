@@ -14,7 +14,8 @@ class SimulatedClockTest {
     private final SimulatedClock clock = clock(WorldOptions.calm(), 1);
 
     private SimulatedClock clock(WorldOptions options, long seed) {
-        return new SimulatedClock(new Pace(queue), (Dice) Dice.source(seed).apply("clock"), options);
+        return new SimulatedClock(
+                new ProcessLocalTime(queue), (Dice) Dice.source(seed).apply("clock"), options);
     }
 
     private void pass(long millis) {

@@ -1,7 +1,7 @@
 package dev.faultline.compose.internal;
 
 import dev.faultline.compose.yaml.Setting;
-import dev.faultline.harness.run.internal.assertions.Assertions;
+import dev.faultline.harness.run.internal.assertions.AssertionSettings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,15 +13,15 @@ public final class AssertionsSetting {
     private AssertionsSetting() {}
 
     /** @param services the names of the file's services */
-    public static Optional<Assertions> of(Setting section, Collection<String> services) {
+    public static Optional<AssertionSettings> of(Setting section, Collection<String> services) {
         return section.get(KEY).map(setting -> {
             if (!setting.hasEntries()) {
-                return new Assertions(named(setting, services), List.of(), false);
+                return new AssertionSettings(named(setting, services), List.of(), false);
             }
             setting.allow(List.of("in", "require"));
             List<String> required = setting.get("require", Setting::texts).orElse(List.of());
             boolean all = required.equals(List.of("all"));
-            return new Assertions(named(setting.need("in"), services), all ? List.of() : required, all);
+            return new AssertionSettings(named(setting.need("in"), services), all ? List.of() : required, all);
         });
     }
 

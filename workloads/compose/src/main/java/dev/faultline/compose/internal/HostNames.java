@@ -96,7 +96,7 @@ public final class HostNames {
     /** Network sysctls apply to the node, and all others to the service's container. */
     private static Map<String, String> sysctls(Setting service, boolean ofNetwork) {
         Map<String, String> some = new TreeMap<>();
-        service.get("sysctls", Program::pairs).orElse(Map.of()).forEach((name, value) -> {
+        service.get("sysctls", ProcessSettings::pairs).orElse(Map.of()).forEach((name, value) -> {
             if (name.startsWith(NET) == ofNetwork) {
                 some.put(name, value);
             }

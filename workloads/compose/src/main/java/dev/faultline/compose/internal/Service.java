@@ -48,7 +48,7 @@ public record Service(
                 mounts,
                 HostNames.of(service, network),
                 ContainerSetting.all(List.of(
-                        Program.of(service),
+                        ProcessSettings.of(service),
                         Environment.of(service),
                         ResourceLimits.of(service),
                         Privileges.of(service),
@@ -67,7 +67,8 @@ public record Service(
 
     /** The value of its label {@code faultline.zone}. */
     public Optional<String> zone() {
-        return Optional.ofNullable(Program.labels(at).get("faultline.zone")).filter(zone -> !zone.isEmpty());
+        return Optional.ofNullable(ProcessSettings.labels(at).get("faultline.zone"))
+                .filter(zone -> !zone.isEmpty());
     }
 
     /** @param owner the container's node; empty for an auxiliary container */

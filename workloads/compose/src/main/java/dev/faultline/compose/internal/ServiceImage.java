@@ -161,7 +161,7 @@ public final class ServiceImage {
                     environment.put(key, value);
                 }
             });
-            build.get("labels", Program::pairs)
+            build.get("labels", ProcessSettings::pairs)
                     .ifPresent(all -> all.forEach((key, value) -> words.addAll(List.of("--label", key + "=" + value))));
         }
         words.add(context(build));

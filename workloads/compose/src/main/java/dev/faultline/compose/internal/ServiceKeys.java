@@ -57,7 +57,7 @@ final class ServiceKeys {
 
     private static final List<String> ALL = Stream.of(
                     OURS,
-                    Program.KEYS,
+                    ProcessSettings.KEYS,
                     Environment.KEYS,
                     ResourceLimits.KEYS,
                     Privileges.KEYS,

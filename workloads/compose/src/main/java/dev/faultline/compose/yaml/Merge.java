@@ -92,7 +92,7 @@ final class Merge {
     }
 
     /** Merges the values of a key that both mappings have. */
-    private interface Both {
+    private interface ValueMerger {
         YamlNode of(String name, YamlNode before, YamlNode after);
     }
 
@@ -101,7 +101,7 @@ final class Merge {
      * stand alone, so it changes the earlier one.
      */
     private static YamlNode settings(String name, YamlNode before, YamlNode after) {
-        Both later = (key, one, other) -> other;
+        ValueMerger later = (key, one, other) -> other;
         Map<String, YamlNode> keys = after.entries();
         if (name.equals("client")
                 && keys != null
@@ -112,7 +112,7 @@ final class Merge {
         return name.equals("checks") || name.equals("tests") ? joined(before, after, later) : after;
     }
 
-    private static YamlNode joined(YamlNode before, YamlNode after, Both both) {
+    private static YamlNode joined(YamlNode before, YamlNode after, ValueMerger both) {
         Map<String, YamlNode> first = before.entries();
         Map<String, YamlNode> second = after.entries();
         if (first == null || second == null) {

@@ -15,17 +15,21 @@ import java.util.function.Consumer;
 /** The load of one run: it kills the members that are to be down, caps the others, searches, and undoes both. */
 public final class CapacityDriver implements LoadDriver {
     private final Test test;
-    private final Settings settings;
+    private final CapacitySettings settings;
     private final MembersDown down;
     private final boolean inContainers;
-    private final Consumer<Step> progress;
-    private Capacity result = new Capacity(null, null, "the search did not start", List.of());
+    private final Consumer<StepResult> progress;
+    private CapacityResult result = new CapacityResult(null, null, "the search did not start", List.of());
     private double seconds;
     private long sent;
 
     /** @param test its only fault is the {@linkplain MembersDown#schedule kill of the members}, if there are any */
     public CapacityDriver(
-            Test test, Settings settings, MembersDown down, boolean inContainers, Consumer<Step> progress) {
+            Test test,
+            CapacitySettings settings,
+            MembersDown down,
+            boolean inContainers,
+            Consumer<StepResult> progress) {
         this.test = test;
         this.settings = settings;
         this.down = down;
@@ -47,7 +51,7 @@ public final class CapacityDriver implements LoadDriver {
                 test.workload().answers(),
                 test.shape().clients(),
                 test.slowAfter());
-        Steps steps = new Steps(session, settings, check, test.recoveryTime());
+        StepRunner steps = new StepRunner(session, settings, check, test.recoveryTime());
         if (entry.stream().anyMatch(down.nodes()::contains)) {
             session.route(up.stream().filter(n -> entry.contains(n.name())).toList());
         }
@@ -75,7 +79,7 @@ public final class CapacityDriver implements LoadDriver {
         }
     }
 
-    public Capacity result() {
+    public CapacityResult result() {
         return result;
     }
 
@@ -84,7 +88,7 @@ public final class CapacityDriver implements LoadDriver {
         ObjectNode stored = Json.read(folder.test(), ObjectNode.class);
         stored.put("command", command);
         if (sent > 0) {
-            stored.put("timeLimitSeconds", seconds).put("rate", Search.rounded((double) sent / seconds));
+            stored.put("timeLimitSeconds", seconds).put("rate", RateSearch.rounded((double) sent / seconds));
         }
         Json.write(folder.test(), stored);
     }

@@ -41,25 +41,25 @@ public final class CapacityPage {
                         + " requests in flight"
                         + (cpus == null ? "." : ", each node capped at " + Figures.number(cpus) + " cores."))
                 .close();
-        for (Scenario scenario : record.scenarios()) {
+        for (ScenarioResult scenario : record.scenarios()) {
             List<String> lines = record.summary(scenario);
             html.open("p", "style", "margin-top:12px").leaf("strong", lines.get(0));
             lines.stream().skip(1).forEach(line -> html.empty("br").text(line));
             html.close();
         }
         html.open("section").leaf("h2", "Throughput and latency by offered load");
-        Plot.legend(html, record.scenarios());
+        RatePlot.legend(html, record.scenarios());
         html.open("div", "style", PLOTS);
-        Plot.throughput(record.scenarios()).draw(html, "Requests answered a second");
-        Plot.latency(record.scenarios(), Step::p50Millis).draw(html, "Median latency in ms");
-        Plot.latency(record.scenarios(), Step::p99Millis).draw(html, "p99 latency in ms");
+        RatePlot.throughput(record.scenarios()).draw(html, "Requests answered a second");
+        RatePlot.latency(record.scenarios(), StepResult::p50Millis).draw(html, "Median latency in ms");
+        RatePlot.latency(record.scenarios(), StepResult::p99Millis).draw(html, "p99 latency in ms");
         html.close().close();
         record.scenarios().forEach(scenario -> steps(html, scenario));
         html.open("section").leaf("h2", "Repeat the measurement");
         html.leaf("code", record.command(), "style", "overflow-wrap:anywhere").close();
     }
 
-    private static void steps(Html html, Scenario scenario) {
+    private static void steps(Html html, ScenarioResult scenario) {
         html.open("section").leaf("h2", "Steps: " + scenario.title());
         html.open("p", "class", "q small").text("The history of these steps is " + scenario.historyVerdict() + ": ");
         PlainPage.link(html, "report", scenario.run() + "/report.html").close();
@@ -68,7 +68,7 @@ public final class CapacityPage {
                 true,
                 Stream.concat(StepText.COLUMNS.stream().map(name -> "#" + name), Stream.of("result"))
                         .toArray(String[]::new));
-        for (Step step : scenario.capacity().steps()) {
+        for (StepResult step : scenario.capacity().steps()) {
             html.open("tr", "class", "r");
             List<String> cells = StepText.cells(step);
             for (int i = 0; i < cells.size(); i++) {

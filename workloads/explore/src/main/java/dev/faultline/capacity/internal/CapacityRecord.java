@@ -27,7 +27,7 @@ public record CapacityRecord(
         double stepSeconds,
         int concurrency,
         String command,
-        List<Scenario> scenarios) {
+        List<ScenarioResult> scenarios) {
     private static final int SPEED_RANGE_MAX = 10;
 
     public CapacityRecord {
@@ -37,7 +37,7 @@ public record CapacityRecord(
 
     /** @param complete whether every scenario has run */
     public static CapacityRecord of(
-            Test test, Settings settings, String command, List<Scenario> scenarios, boolean complete) {
+            Test test, CapacitySettings settings, String command, List<ScenarioResult> scenarios, boolean complete) {
         List<VerdictKind> verdicts = scenarios.stream()
                 .flatMap(each ->
                         Stream.of(each.capacity().verdict(settings.atLeast()), VerdictKind.of(each.historyVerdict())))
@@ -59,8 +59,8 @@ public record CapacityRecord(
     }
 
     /** The result of a scenario, and then what explains it, as sentences without their full stops. */
-    public List<String> summary(Scenario scenario) {
-        Capacity capacity = scenario.capacity();
+    public List<String> summary(ScenarioResult scenario) {
+        CapacityResult capacity = scenario.capacity();
         List<String> lines = new ArrayList<>(List.of(scenario.title() + ": " + capacity.headline(), capacity.reason()));
         if (atLeast != null) {
             String required = Figures.number(atLeast) + "/s";

@@ -1,6 +1,6 @@
 package dev.faultline.capacity.internal;
 
-import dev.faultline.capacity.internal.Step.Result;
+import dev.faultline.capacity.internal.StepResult.Result;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.measure.Conditions;
 import dev.faultline.harness.measure.Leaders;
@@ -38,12 +38,12 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
     private static final long LATE_NANOS = 50_000_000;
 
     /** Whether requests were dropped although those that were sent kept the objectives. */
-    boolean onlyDropsMissed(List<Request> list, Duration length) {
-        Requests requests = new Requests(list, answers);
+    boolean onlyDropsMissed(List<TimedRequest> list, Duration length) {
+        StepRequests requests = new StepRequests(list, answers);
         return requests.dropped() > 0 && kept(requests.asSent(), length);
     }
 
-    private boolean kept(Requests requests, Duration length) {
+    private boolean kept(StepRequests requests, Duration length) {
         return missed(requests, outcomes(metrics(requests, length))).isEmpty();
     }
 
@@ -52,8 +52,8 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
     }
 
     /** @param unloadedMillis the median latency at a low rate */
-    Step of(List<Request> list, double rate, Duration length, CpuUse cpu, double unloadedMillis) {
-        Requests requests = new Requests(list, answers);
+    StepResult of(List<TimedRequest> list, double rate, Duration length, CpuUse cpu, double unloadedMillis) {
+        StepRequests requests = new StepRequests(list, answers);
         MetricsRecord metrics = metrics(requests, length);
         List<Outcome> outcomes = outcomes(metrics);
         Optional<String> missed = missed(requests, outcomes);
@@ -62,7 +62,7 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
                         ? first(outcomes, VerdictKind.UNKNOWN)
                         : otherCause(requests, rate, length, cpu, unloadedMillis));
         Map<String, Double> latency = metrics.latencyMillis().getOrDefault(MetricsRecord.ALL, Map.of());
-        return new Step(
+        return new StepResult(
                 rate,
                 requests.throughput(length.toNanos()),
                 latency.get("p50.0"),
@@ -75,7 +75,7 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
                 whyUnknown.or(() -> missed).orElse(""));
     }
 
-    private MetricsRecord metrics(Requests requests, Duration length) {
+    private MetricsRecord metrics(StepRequests requests, Duration length) {
         // With one client, every request has the same weight in the metrics that are weighted by time.
         Conditions conditions = new Conditions(1, 0, 0, length.toNanos(), slowAfter, operation -> null, 0);
         return new Measurement(
@@ -93,7 +93,7 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
         return Objectives.judge(objectives, metrics, NO_FAULTS).outcomes();
     }
 
-    private static Optional<String> missed(Requests requests, List<Outcome> outcomes) {
+    private static Optional<String> missed(StepRequests requests, List<Outcome> outcomes) {
         double growth = requests.latencyGrowth();
         return outcomes.stream()
                 .filter(outcome -> outcome.kind() == VerdictKind.INVALID)
@@ -104,7 +104,7 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
                         : Optional.empty());
     }
 
-    private static String error(Requests requests) {
+    private static String error(StepRequests requests) {
         return requests.firstError()
                 .map(Excerpts::line)
                 .map(text -> text.length() > ERROR_MAX ? text.substring(0, ERROR_MAX) + "..." : text)
@@ -119,7 +119,7 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
                 .findFirst();
     }
 
-    private static Optional<String> tooFew(Requests requests, double rate, Duration length) {
+    private static Optional<String> tooFew(StepRequests requests, double rate, Duration length) {
         long wanted = (long) (rate * (double) length.toMillis() / 1000);
         if (requests.due() >= OFFERED_MIN * (double) wanted) {
             return Optional.empty();
@@ -129,12 +129,12 @@ record StepCheck(List<Objective> objectives, Set<String> reads, Set<String> answ
     }
 
     private Optional<String> otherCause(
-            Requests requests, double rate, Duration length, CpuUse cpu, double unloadedMillis) {
+            StepRequests requests, double rate, Duration length, CpuUse cpu, double unloadedMillis) {
         if (cpu.machineWasTheLimit()) {
             return Optional.of(
                     "this machine was the limit: its CPUs were saturated; use a lower --cpus or stop other work");
         }
-        Requests sent = requests.asSent();
+        StepRequests sent = requests.asSent();
         boolean sentPassed = kept(sent, length);
         long late = requests.lateness();
         boolean delayed = sentPassed && requests.dropped() == 0 && late > requests.latency(0.99) / 10;

@@ -16,7 +16,7 @@ import java.util.List;
 final class StepLoad implements Generator {
     private final OpenLoop loop;
     private final long length;
-    private final List<Request> requests = new ArrayList<>();
+    private final List<TimedRequest> requests = new ArrayList<>();
     private long began = OpenLoop.NONE;
 
     StepLoad(Generator operations, int clients, double rate, Duration length) {
@@ -26,7 +26,7 @@ final class StepLoad implements Generator {
                 Rate.constant(rate),
                 clients,
                 List.of(),
-                dropped -> requests.add(Request.dropped(dropped.due() - began, dropped.at() - began)));
+                dropped -> requests.add(TimedRequest.dropped(dropped.due() - began, dropped.at() - began)));
     }
 
     @Override
@@ -41,7 +41,7 @@ final class StepLoad implements Generator {
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
         loop.completed(context, invocation, completion);
-        requests.add(new Request(
+        requests.add(new TimedRequest(
                 invocation.function(),
                 loop.takeDue(invocation.thread()) - began,
                 invocation.nanos() - began,
@@ -51,10 +51,10 @@ final class StepLoad implements Generator {
     }
 
     /** In the order in which they were due. */
-    List<Request> requests() {
+    List<TimedRequest> requests() {
         return requests.stream()
                 .filter(request -> request.due() < length)
-                .sorted(Comparator.comparingLong(Request::due))
+                .sorted(Comparator.comparingLong(TimedRequest::due))
                 .toList();
     }
 

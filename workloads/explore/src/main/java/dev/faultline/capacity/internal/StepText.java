@@ -20,7 +20,7 @@ public final class StepText {
         return line(COLUMNS, "result");
     }
 
-    public static String line(Step step) {
+    public static String line(StepResult step) {
         return line(cells(step), result(step));
     }
 
@@ -30,7 +30,7 @@ public final class StepText {
         return String.format(Locale.ROOT, LINE, values);
     }
 
-    static List<String> cells(Step step) {
+    static List<String> cells(StepResult step) {
         CpuUse cpu = step.cpu();
         Double machine = cpu.machinePercent();
         return List.of(
@@ -46,7 +46,7 @@ public final class StepText {
                         : cpu.container() + " " + Math.round(cpu.containerPercent()) + " %");
     }
 
-    static String result(Step step) {
+    static String result(StepResult step) {
         return step.result().name().toLowerCase(Locale.ROOT) + (step.passed() ? "" : ": " + step.reason());
     }
 

@@ -2,9 +2,9 @@ package dev.faultline.ci.internal;
 
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.SingleTestHistory;
 import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.store.internal.TestResult;
-import dev.faultline.harness.store.internal.TestTrack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +32,11 @@ public record KnownBugs(Map<String, String> reasons) {
     }
 
     /** Says for each muted symptom whether the test still shows it. */
-    public List<String> remarks(TestTrack track) {
+    public List<String> remarks(SingleTestHistory track) {
         List<String> remarks = new ArrayList<>();
         reasons.forEach((symptom, reason) -> {
             int runs = 0;
-            for (TestTrack.Session session : track.sessions()) {
+            for (SingleTestHistory.Session session : track.sessions()) {
                 boolean seen = session.results().stream()
                         .anyMatch(result -> result.symptoms().contains(symptom));
                 runs = seen

@@ -5,7 +5,7 @@ import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Tally;
-import dev.faultline.hunt.internal.Scope.AllowedFault;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,13 +22,13 @@ public final class Coverage {
     /** A simulated hunt has thousands of rounds. This many are listed, and as many again that were not valid. */
     private static final int LISTED_MAX = 200;
 
-    private final Scope scope;
+    private final HuntScope scope;
     private final Map<String, Tally> workloads = new LinkedHashMap<>();
     private final Map<String, Tally> styles = new LinkedHashMap<>();
     private final Map<String, Long> faults = new LinkedHashMap<>();
     private final List<RoundResult> listed = new ArrayList<>();
     private final Map<String, Long> symptoms = new LinkedHashMap<>();
-    private final PairCoverage pairs;
+    private final CrashPointCoverage pairs;
     private final CrashImageCoverage images = new CrashImageCoverage();
     private final Map<String, CheckCoverage> checks = new LinkedHashMap<>();
     private boolean agingFailed;
@@ -40,12 +40,12 @@ public final class Coverage {
     /** The inconclusive rounds whose only trial left a node down. */
     private int excused;
 
-    public Coverage(Scope scope, Continuation continuation) {
-        this.pairs = new PairCoverage(scope.reach(), continuation);
+    public Coverage(HuntScope scope, ResumedHunt continuation) {
+        this.pairs = new CrashPointCoverage(scope.reach(), continuation);
         this.scope = scope;
         scope.checks().forEach(check -> workloads.put(check.name(), Tally.NONE));
         scope.faultWords().forEach(word -> faults.put(word, 0L));
-        Stream.of(Style.values())
+        Stream.of(InjectionStyle.values())
                 .filter(style -> style.weight(scope) > 0)
                 .forEach(style -> styles.put(style.word(), Tally.NONE));
     }
@@ -63,7 +63,7 @@ public final class Coverage {
         }
         missedFailovers += result.missedFailover() ? 1 : 0;
         result.symptoms().forEach(symptom -> symptoms.merge(symptom, 1L, Long::sum));
-        Observed seen = result.observed();
+        RoundObservations seen = result.observed();
         // An inconclusive round could have hidden what went wrong in the state that it reached.
         if (result.isConclusive()) {
             seen.checks().forEach((name, state) -> checks.merge('"' + name + '"', state, CheckCoverage.BEST));
@@ -72,12 +72,13 @@ public final class Coverage {
         images.add(result);
         excused += result.leftNodeDown() && !result.isConclusive() ? 1 : 0;
         aged |= seen.createdFilesUndisturbed();
-        agingFailed |=
-                result.style().equals(Style.AGED.word()) && !seen.points().isEmpty() && !seen.createdFilesUndisturbed();
-        // The round that repeats a sweep's failed trial names the trap to blame, and has a short command.
+        agingFailed |= result.style().equals(InjectionStyle.AGED.word())
+                && !seen.points().isEmpty()
+                && !seen.createdFilesUndisturbed();
+        // The round that repeats a crash-point search's failed trial names the trap to blame, and has a short command.
         boolean repeats = suspicious != null
                 && suspicious.observed().sweep().isPresent()
-                && seen.sweep().filter(Swept::isConfirmation).isPresent();
+                && seen.sweep().filter(RoundTrials::isConfirmation).isPresent();
         if (result.suspicious() && (suspicious == null || repeats)) {
             suspicious = result;
         }
@@ -86,7 +87,7 @@ public final class Coverage {
         }
     }
 
-    /** Counts only the trials of a sweep that was stopped early. */
+    /** Counts only the trials of a crash-point search that was stopped early. */
     public void addStopped(RoundResult result) {
         result.observed().sweep().ifPresent(sweep -> pairs.add(result, sweep, true));
     }
@@ -99,7 +100,7 @@ public final class Coverage {
                                 .map(AllowedFault::word),
                         scope.reach().traps().stream()
                                 .filter(effect -> effect != TrapEffect.KILL)
-                                .map(Scope.Reach::word))
+                                .map(HuntScope.Reach::word))
                 .filter(round.faultsBehind(shown, scope)::contains)
                 .toList();
         Optional<String> diagnosis = round.failedImages(shown).stream()
@@ -177,9 +178,9 @@ public final class Coverage {
         return stages;
     }
 
-    /** What the test history keeps for the {@link Continuation} of the next hunt. */
+    /** What the test history keeps for the {@link ResumedHunt} of the next hunt. */
     public Map<String, List<String>> passedOn() {
-        return Continuation.stored(pairs.passedOn());
+        return ResumedHunt.stored(pairs.passedOn());
     }
 
     private long faultsProved() {
@@ -227,7 +228,9 @@ public final class Coverage {
             return Optional.of("these checks held in no conclusive round: " + String.join(", ", neverHeld));
         }
         if (pairs.isVacuous()
-                && styles.getOrDefault(Style.CRASH_POINTS.word(), Tally.NONE).rounds() > 0) {
+                && styles.getOrDefault(InjectionStyle.CRASH_POINTS.word(), Tally.NONE)
+                                .rounds()
+                        > 0) {
             return Optional.of(
                     "no trial at a crash point was conclusive; the nodes may not write to their data directory");
         }
@@ -251,7 +254,8 @@ public final class Coverage {
                         .toList());
         add(lines, "checks that held in no conclusive round", names(checks, state -> state != CheckCoverage.REACHED));
         if (missedFailovers > 0) {
-            long rounds = styles.getOrDefault(Style.FAILOVER.word(), Tally.NONE).rounds();
+            long rounds = styles.getOrDefault(InjectionStyle.FAILOVER.word(), Tally.NONE)
+                    .rounds();
             lines.add("availability: in " + missedFailovers + " of " + rounds
                     + " failover rounds, the majority served no client during the first fault");
         }

@@ -14,7 +14,7 @@ final class CrashImageCoverage {
     private final List<RoundResult> rounds = new ArrayList<>();
 
     void add(RoundResult round) {
-        if (round.style().equals(Style.CRASH_IMAGES.word())) {
+        if (round.style().equals(InjectionStyle.CRASH_IMAGES.word())) {
             rounds.add(round);
         }
     }

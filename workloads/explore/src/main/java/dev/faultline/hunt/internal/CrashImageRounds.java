@@ -2,8 +2,8 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
-import dev.faultline.harness.store.internal.SweepRecord;
-import dev.faultline.hunt.internal.Scope.Check;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
+import dev.faultline.hunt.internal.HuntScope.Check;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +23,18 @@ final class CrashImageRounds {
     /** The more is written, the likelier the recording has a split page, a compaction or a new log. */
     private static final int RATE = 400;
 
-    private final Scope scope;
+    private final HuntScope scope;
     private final List<Check> checks;
     private final long laterSeconds;
     private boolean keepGoing;
     private int planned;
 
-    CrashImageRounds(Scope scope, Duration budget) {
+    CrashImageRounds(HuntScope scope, Duration budget) {
         this.scope = scope;
-        checks = Style.CRASH_IMAGES.weight(scope) == 0 ? List.of() : scope.readableChecks();
+        checks = InjectionStyle.CRASH_IMAGES.weight(scope) == 0 ? List.of() : scope.readableChecks();
         double share = scope.reach().traps().isEmpty() ? SHARE : SHARE_BEFORE_TRAPS;
         long ofOtherWorkloads =
-                Planner.TYPICAL_ROUND.toSeconds() * (scope.checks().size() - checks.size());
+                RoundPlanner.TYPICAL_ROUND.toSeconds() * (scope.checks().size() - checks.size());
         laterSeconds = checks.isEmpty()
                 ? budget.toSeconds()
                 : Math.max(
@@ -53,7 +53,7 @@ final class CrashImageRounds {
     }
 
     /** Returns empty once each workload has had a round and the share of the budget is spent. */
-    Optional<SweepRounds.Plan> next(TestSettings common, Duration budgetLeft) {
+    Optional<CrashPointRounds.Plan> next(TestSettings common, Duration budgetLeft) {
         long left = budgetLeft.toSeconds() - laterSeconds;
         if (checks.isEmpty() || (planned >= checks.size() && left < ROUND_SECONDS_MIN)) {
             return Optional.empty();
@@ -65,11 +65,11 @@ final class CrashImageRounds {
         Duration load = Duration.ofSeconds(Math.max(round.toSeconds() / PARTS, 3L * faults.size()));
         Duration interval = Duration.ofMillis(load.toSeconds() * 10 / (faults.size() + 2) * 100);
         TestSettings settings = new FaultMix(faults, scope.targets(), Duration.ofMillis(100), interval, 1, load)
-                .applyTo(Load.ofStorage(checks.get(turn), scope, RATE).applyTo(common))
+                .applyTo(RoundLoad.ofStorage(checks.get(turn), scope, RATE).applyTo(common))
                 .with(Setting.CRASH_IMAGES, round.minusSeconds(round.toSeconds() / PARTS))
                 .with(Setting.CRASH_SHAPES, scope.reach().imageShapes())
                 .with(Setting.STOP_ON_VIOLATION, keepGoing ? false : null);
-        return Optional.of(new SweepRounds.Plan(
-                checks.get(turn), RealTimeRound.withTimeToReadAll(settings), SweepRecord.Earlier.NOTHING));
+        return Optional.of(new CrashPointRounds.Plan(
+                checks.get(turn), RealTimeRound.withTimeToReadAll(settings), CrashTrialsRecord.Earlier.NOTHING));
     }
 }

@@ -4,7 +4,7 @@ import dev.faultline.harness.run.internal.settings.ExtendLoad;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.time.Dice;
-import dev.faultline.hunt.internal.Scope.AllowedFault;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ record FaultMix(
      *
      * @param turn how many rounds of this style the workload has had; the first ones take the most revealing settings
      */
-    static FaultMix of(Style style, int turn, Scope scope, Lessons lessons, Dice dice) {
+    static FaultMix of(InjectionStyle style, int turn, HuntScope scope, LearnedSettings lessons, Dice dice) {
         List<AllowedFault> own = style.faults(scope);
         List<String> targets = scope.targets();
         FaultMix mix = switch (style) {
@@ -59,11 +59,11 @@ record FaultMix(
                         2,
                         ROUND);
         };
-        return mix.fitted(style == Style.GUIDED ? 1 : lessons.intervalFactor(style));
+        return mix.fitted(style == InjectionStyle.GUIDED ? 1 : lessons.intervalFactor(style));
     }
 
     /** In real time the interval begins when the nodes answer, and most kills spare a majority, so that writes go on between them. */
-    private static FaultMix crashes(List<AllowedFault> own, int turn, Scope scope, Dice dice) {
+    private static FaultMix crashes(List<AllowedFault> own, int turn, HuntScope scope, Dice dice) {
         List<String> words = List.of(own.get(own.size() - 1 - turn % own.size()).word());
         List<String> targets = scope.targets();
         if (scope.reach().realTime()) {
@@ -86,7 +86,7 @@ record FaultMix(
     }
 
     /** Restarts, elections and maintenance actions make a system do what it rarely does. */
-    private static FaultMix provoking(List<AllowedFault> own, Scope scope, Dice dice) {
+    private static FaultMix provoking(List<AllowedFault> own, HuntScope scope, Dice dice) {
         List<String> words = new ArrayList<>();
         scope.kill().ifPresent(kill -> words.add(kill.word()));
         List<AllowedFault> others =
@@ -113,7 +113,7 @@ record FaultMix(
                 hold.plus(interval).plus(LEAD).multipliedBy(2));
     }
 
-    private static FaultMix maintenance(List<AllowedFault> actions, Scope scope, Dice dice) {
+    private static FaultMix maintenance(List<AllowedFault> actions, HuntScope scope, Dice dice) {
         List<String> words = new ArrayList<>(some(actions, 1, dice));
         List<AllowedFault> others =
                 scope.faults().stream().filter(fault -> !fault.maintenance()).toList();

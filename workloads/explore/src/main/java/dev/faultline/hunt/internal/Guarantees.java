@@ -13,8 +13,8 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.TestBuilder;
-import dev.faultline.harness.run.internal.resolve.Allowed;
 import dev.faultline.harness.run.internal.resolve.CrashImageOptions;
+import dev.faultline.harness.run.internal.resolve.SettingChecks;
 import dev.faultline.harness.run.internal.resolve.TimingOptions;
 import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -22,8 +22,8 @@ import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.NodeRange;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.hunt.internal.Scope.AllowedFault;
-import dev.faultline.hunt.internal.Scope.Check;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
+import dev.faultline.hunt.internal.HuntScope.Check;
 import dev.faultline.systems.simulated.LockStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ public record Guarantees(
      * @param known all workloads, by name
      * @throws IllegalArgumentException with one line that names the option and what is allowed
      */
-    public Scope scope(SystemUnderTest system, Map<String, Workload<?>> known, ProviderSource provider) {
+    public HuntScope scope(SystemUnderTest system, Map<String, Workload<?>> known, ProviderSource provider) {
         List<String> leftOut = new ArrayList<>();
         List<Check> checks = checks(system, known, leftOut);
         List<Integer> sizes = nodeCounts(system);
@@ -109,9 +109,9 @@ public record Guarantees(
                 builder(system, checks.get(0), sizes.get(0), provider).targets(aims);
         builder.build(new Seed(0));
         List<AllowedFault> allowed = faults(system, builder, leftOut);
-        Scope.Reach reach =
+        HuntScope.Reach reach =
                 reach(system, builder, provider, imageShapes(system, checks, sizes.get(0), provider, leftOut), leftOut);
-        Scope scope = new Scope(system, checks, allowed, aims, sizes, leftOut, reach);
+        HuntScope scope = new HuntScope(system, checks, allowed, aims, sizes, leftOut, reach);
         for (AllowedFault fault : allowed) {
             if (reach.realTime()
                     && fault.lasts()
@@ -151,13 +151,13 @@ public record Guarantees(
         return Stream.concat(shapes.stream(), strict).toList();
     }
 
-    private Scope.Reach reach(
+    private HuntScope.Reach reach(
             SystemUnderTest system,
             TestBuilder builder,
             ProviderSource provider,
             List<String> imageShapes,
             List<String> leftOut) {
-        Map<String, TrapEffect> named = Words.byName(List.of(TrapEffect.values()), Scope.Reach::word);
+        Map<String, TrapEffect> named = Words.byName(List.of(TrapEffect.values()), HuntScope.Reach::word);
         Set<TrapEffect> effects = EnumSet.noneOf(TrapEffect.class);
         for (String word : faults.isEmpty() ? List.of(DEFAULT) : faults) {
             TRAPS_OF.getOrDefault(word, List.of()).stream()
@@ -194,7 +194,7 @@ public record Guarantees(
                         "x-faultline.guarantees.variables." + name + ": needs at least one value");
             }
         });
-        return new Scope.Reach(
+        return new HuntScope.Reach(
                 !provider.hasCapability(Capability.VIRTUAL_TIME),
                 List.copyOf(effects),
                 imageShapes,
@@ -242,7 +242,7 @@ public record Guarantees(
     }
 
     private static boolean isClaimed(SystemUnderTest system, Check check) {
-        Options resolved = Allowed.options(check.options(), system, check.workload());
+        Options resolved = SettingChecks.options(check.options(), system, check.workload());
         boolean declared = system instanceof TakesOperations clients
                 && !clients.declaredOperations(check.name()).isEmpty();
         boolean assumed = !(system instanceof LockStep) || BASIC_WORKLOADS.contains(check.name());

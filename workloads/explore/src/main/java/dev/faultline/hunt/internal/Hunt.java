@@ -9,10 +9,10 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.run.internal.results.ResultRecorder;
 import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.internal.SweepRecord;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.hunt.internal.Planner.Round;
+import dev.faultline.hunt.internal.RoundPlanner.Round;
 import dev.faultline.sweep.Outcome;
 import dev.faultline.sweep.RunWatch;
 import dev.faultline.sweep.Sweep;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A round is planned from the results of all rounds except the last few before it, whether or not those have
  * finished, and results are reported in the order of the rounds. So timing does not change the sequence of simulated rounds.
- * In real time, no round is planned during a sweep of crash points, because what follows depends on how it ends.
+ * In real time, no round is planned during a crash-point search, because what follows depends on how it ends.
  */
 public final class Hunt {
     /** How many of the latest rounds the planner ignores. This many can run at once. */
@@ -51,13 +51,13 @@ public final class Hunt {
     /** If this many rounds at the start all crash, the system cannot be started. */
     private static final int CRASHES_AT_START_MAX = 3;
 
-    private final Scope scope;
+    private final HuntScope scope;
     private final Map<String, String> images = new ConcurrentHashMap<>();
-    private final Planner planner;
+    private final RoundPlanner planner;
     private final Limits limits;
     private final Findings findings;
     private final Clock clock;
-    private final LoadTurns turns;
+    private final LoadPhaseLock turns;
     private final Consumer<RoundResult> listener;
     private final IdentityHashMap<Test, Entry> running = new IdentityHashMap<>();
     private final Deque<Entry> unreported = new ArrayDeque<>();
@@ -107,8 +107,8 @@ public final class Hunt {
 
     /** @param listener receives each round's result, in order; rounds that were stopped early are left out */
     public Hunt(
-            Scope scope,
-            RoundTests tests,
+            HuntScope scope,
+            RoundResolver tests,
             Seed seed,
             Limits limits,
             Findings findings,
@@ -116,18 +116,18 @@ public final class Hunt {
             Consumer<RoundResult> listener) {
         this.findings = findings;
         this.scope = scope;
-        this.planner = new Planner(scope, tests, seed, limits.budget(), this::keeps);
+        this.planner = new RoundPlanner(scope, tests, seed, limits.budget(), this::keeps);
         if (limits.keepGoing() || findings.hasKnown()) {
             planner.images.keepGoing();
         }
         this.limits = limits;
         this.clock = clock;
-        this.turns = new LoadTurns(clock);
+        this.turns = new LoadPhaseLock(clock);
         this.listener = listener;
     }
 
     /** Makes the pairs of crash point and effect that earlier hunts have covered come last. Call it before {@link #run}. */
-    public void continueAfter(Set<SweepRecord.Pair> covered) {
+    public void continueAfter(Set<CrashTrialsRecord.Pair> covered) {
         planner.sweeps.continueAfter(covered);
     }
 
@@ -160,7 +160,7 @@ public final class Hunt {
         return kept.contains(outcome);
     }
 
-    /** The round whose sweep was stopped early. The listener does not receive it, but each of its trials has had its own reads. */
+    /** The round whose crash-point search was stopped early. The listener does not receive it, but each of its trials has had its own reads. */
     public synchronized Optional<RoundResult> stoppedSweep() {
         return Optional.ofNullable(stoppedSweep);
     }
@@ -229,7 +229,7 @@ public final class Hunt {
                         && (result.suspicious()
                                                 || result.observed()
                                                         .sweep()
-                                                        .map(Swept::givenUp)
+                                                        .map(RoundTrials::givenUp)
                                                         .isPresent()
                                         ? keptSuspicious++
                                         : keptInconclusive++)
@@ -247,7 +247,7 @@ public final class Hunt {
             Entry next = unreported.remove();
             RoundResult result = requireNonNull(next.result);
             if (!found && (!next.cutShort || result.violated())) {
-                if (next.round.style() == Style.CRASH_POINTS) {
+                if (next.round.style() == InjectionStyle.CRASH_POINTS) {
                     planner.sweeps.learn(result, findings.isNew(result));
                 }
                 sweeping &= !next.round.style().hasOwnBudget();
@@ -278,7 +278,7 @@ public final class Hunt {
         }
     }
 
-    /** The sweep calls this from one thread at a time. */
+    /** The crash-point search calls this from one thread at a time. */
     private final class Tests implements Iterator<Test> {
         @Override
         public boolean hasNext() {
@@ -300,7 +300,7 @@ public final class Hunt {
     private final class Watch implements RunWatch {
         @Override
         public boolean readsAllFiles(Test test) {
-            return entry(test).round.style() == Style.FAILOVER;
+            return entry(test).round.style() == InjectionStyle.FAILOVER;
         }
 
         @Override

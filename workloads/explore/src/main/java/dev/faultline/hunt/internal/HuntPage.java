@@ -6,9 +6,9 @@ import dev.faultline.harness.report.Command;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.PlainPage;
-import dev.faultline.harness.report.parts.Prose;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.RunReader;
-import dev.faultline.harness.report.violation.Why;
+import dev.faultline.harness.report.violation.ViolationView;
 import dev.faultline.harness.run.Version;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
@@ -204,7 +204,7 @@ public record HuntPage(Path folder) {
                         .filter(round -> round.number() == row.confirmedIn().getOrDefault(effect, 0))
                         .findFirst()
                         .flatMap(round -> report(round.run()));
-                PairState state = row.effects().get(effect);
+                CrashPointState state = row.effects().get(effect);
                 if (state != null && report.isPresent()) {
                     PlainPage.link(html.open("b", "class", "bad", "title", state.meaning), state.sign, report.get())
                             .close();
@@ -218,7 +218,7 @@ public record HuntPage(Path folder) {
         html.close().close();
     }
 
-    private static Html sign(Html html, PairState state) {
+    private static Html sign(Html html, CrashPointState state) {
         String color = switch (state) {
             case PASSED -> "good";
             case VIOLATION, DAMAGE -> "bad";
@@ -243,17 +243,17 @@ public record HuntPage(Path folder) {
     /** @param drawn whether to draw its picture, which takes too long to do after every round */
     private void finding(Html html, Finding finding, HuntRecord hunt, boolean drawn) {
         RoundResult round = finding.round();
-        Optional<Why> why = Optional.ofNullable(
+        Optional<ViolationView> why = Optional.ofNullable(
                         finding.shrunk() == null
                                 ? round.run()
                                 : finding.shrunk().run())
                 .filter(run -> drawn)
-                .map(run -> Why.of(RunReader.read(new RunFolder(Path.of(run)))))
+                .map(run -> ViolationView.of(RunReader.read(new RunFolder(Path.of(run)))))
                 .filter(pictures -> !pictures.isEmpty());
         html.open("section", "class", "card finding")
-                .leaf("h2", why.map(Why::headline).orElse(HuntText.reason(round)));
+                .leaf("h2", why.map(ViolationView::headline).orElse(HuntText.reason(round)));
         Optional.ofNullable(finding.cause())
-                .ifPresent(cause -> html.leaf("p", Prose.sentence(cause), "class", "strong"));
+                .ifPresent(cause -> html.leaf("p", VerdictProse.sentence(cause), "class", "strong"));
         html.open("p", "class", "q").text("Symptom: " + HuntText.symptoms(finding, hunt) + ". ");
         link(html, "Report of round " + round.number(), round.run())
                 .text(": " + String.join("; ", HuntText.notes(finding)) + ".")

@@ -85,13 +85,13 @@ public record HuntRecord(
         }
 
         /** The state of every pair of a point and an effect. A call counts once however it was provoked, and only if its file holds data. */
-        public List<PairState> states() {
-            Map<List<String>, PairState> states = new LinkedHashMap<>();
+        public List<CrashPointState> states() {
+            Map<List<String>, CrashPointState> states = new LinkedHashMap<>();
             table.stream()
                     .filter(row -> !row.withoutData() || !row.confirmedIn().isEmpty())
                     .forEach(row -> row.effects()
-                            .forEach((effect, state) ->
-                                    states.merge(List.of(effect, row.call(), row.file()), state, PairState::first)));
+                            .forEach((effect, state) -> states.merge(
+                                    List.of(effect, row.call(), row.file()), state, CrashPointState::first)));
             return List.copyOf(states.values());
         }
     }
@@ -106,7 +106,7 @@ public record HuntRecord(
             String call,
             String file,
             String provocation,
-            Map<String, PairState> effects,
+            Map<String, CrashPointState> effects,
             boolean withoutData,
             Map<String, Integer> confirmedIn) {
         public Row {

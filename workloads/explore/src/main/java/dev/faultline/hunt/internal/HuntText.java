@@ -22,9 +22,9 @@ public final class HuntText {
     private HuntText() {}
 
     /** What the hunt is about to check, and under which faults. */
-    public static String headline(Scope scope) {
+    public static String headline(HuntScope scope) {
         return "hunting in " + scope.system().name() + " · "
-                + scope.checks().stream().map(Scope.Check::name).collect(Collectors.joining(" ")) + " · "
+                + scope.checks().stream().map(HuntScope.Check::name).collect(Collectors.joining(" ")) + " · "
                 + (scope.faultWords().isEmpty() ? "no faults" : String.join(" ", scope.faultWords()));
     }
 
@@ -117,7 +117,7 @@ public final class HuntText {
                 .map(points -> String.format(
                         Locale.ROOT,
                         "%,d of %,d pairs of crash point and effect passed with acknowledged data at stake",
-                        Collections.frequency(points.states(), PairState.PASSED),
+                        Collections.frequency(points.states(), CrashPointState.PASSED),
                         points.states().size()));
     }
 

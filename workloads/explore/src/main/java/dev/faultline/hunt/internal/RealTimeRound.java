@@ -5,37 +5,38 @@ import dev.faultline.harness.run.internal.settings.NodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.time.Dice;
-import dev.faultline.hunt.internal.Scope.AllowedFault;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds to a round what only a hunt in real time does: a rapid pace, traps, ageing and a final restart. */
-record RealTimeRound(Scope scope, Lessons lessons, TrapChoice choice) {
+record RealTimeRound(HuntScope scope, LearnedSettings lessons, TrapChoice choice) {
     private static final int READ_PER_SECOND = 2500;
     private static final int READ_SECONDS_MAX = 10;
 
-    TestSettings settings(Style style, FaultMix mix, TestSettings load, Dice dice) {
-        boolean mayTrap = Style.CRASH_POINTS.weight(scope) > 0 && !lessons.keepsCrashing(Style.CRASH_POINTS);
+    TestSettings settings(InjectionStyle style, FaultMix mix, TestSettings load, Dice dice) {
+        boolean mayTrap =
+                InjectionStyle.CRASH_POINTS.weight(scope) > 0 && !lessons.keepsCrashing(InjectionStyle.CRASH_POINTS);
         List<String> traps = switch (style) {
             case AGED -> mayTrap ? choice.atRarePoints(dice) : List.of();
             case TRIGGERS -> choice.onEvents(dice);
-            default -> mayTrap && style != Style.NO_FAULTS ? choice.inFirstStart(dice) : List.of();
+            default -> mayTrap && style != InjectionStyle.NO_FAULTS ? choice.inFirstStart(dice) : List.of();
         };
         TestSettings settings = mix.applyTo(load);
         if (mix.words().isEmpty() && traps.isEmpty()) {
             return settings;
         }
         boolean disks = mix.words().stream().anyMatch(word -> word.matches("(.*\\+)?disk\\b.*"))
-                || (style != Style.TRIGGERS && !traps.isEmpty());
+                || (style != InjectionStyle.TRIGGERS && !traps.isEmpty());
         settings = FaultMix.withManyFaults(settings)
                 .with(Setting.FAULTS, atOneNode(mix.words(), load.get(Setting.NODES), dice))
                 .with(Setting.TARGETS, mix.targets())
                 .with(Setting.RAPID, true)
                 .with(Setting.TRAP, traps)
                 .with(Setting.FINAL_RESTART, disks && scope.mayRestartAll(load.get(Setting.NODES)));
-        if (style == Style.AGED) {
+        if (style == InjectionStyle.AGED) {
             return settings.with(Setting.FIRST_FAULT, lessons.age())
                     .with(Setting.TIME_LIMIT, lessons.age().plus(mix.time()));
         }

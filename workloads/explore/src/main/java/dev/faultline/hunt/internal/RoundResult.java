@@ -6,7 +6,7 @@ import dev.faultline.harness.internal.RecordedHistory;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Vacuity;
 import dev.faultline.harness.run.internal.verdict.FailedStartRule;
-import dev.faultline.harness.run.internal.verdict.Results;
+import dev.faultline.harness.run.internal.verdict.VerdictResults;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.HasVerdict;
@@ -18,8 +18,8 @@ import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.RestartCounts;
 import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
-import dev.faultline.hunt.internal.Planner.Round;
-import dev.faultline.hunt.internal.Scope.AllowedFault;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
+import dev.faultline.hunt.internal.RoundPlanner.Round;
 import dev.faultline.sweep.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,13 +67,13 @@ public record RoundResult(
         boolean undecided,
         double seconds,
         List<String> remarks,
-        @JsonIgnore Observed observed)
+        @JsonIgnore RoundObservations observed)
         implements HasVerdict {
     public RoundResult {
         // Files of release 0.3 have neither.
         symptoms = symptoms == null ? List.of() : List.copyOf(symptoms);
         remarks = remarks == null ? List.of() : List.copyOf(remarks);
-        observed = observed == null ? Observed.NOTHING : observed;
+        observed = observed == null ? RoundObservations.NOTHING : observed;
     }
 
     /** These checkers find a loss by what clients read at the end, and are undecided if that is incomplete. */
@@ -91,7 +91,7 @@ public record RoundResult(
             "convergence");
 
     /** Reads the files of a run that has just been checked. */
-    static RoundResult of(Round round, Outcome outcome, RunFolder folder, Scope scope) {
+    static RoundResult of(Round round, Outcome outcome, RunFolder folder, HuntScope scope) {
         boolean checked = !outcome.verdict().equals("crashed");
         FaultsRecord faults = checked && Files.exists(folder.faults())
                 ? RestartCounts.read(folder)
@@ -105,12 +105,14 @@ public record RoundResult(
         long ok = verdict.operations().values().stream()
                 .mapToLong(VerdictRecord.Counts::ok)
                 .sum();
-        String word = Results.lacksOnlySometimes(verdict) ? VerdictKind.VALID.word() : outcome.verdict();
+        String word = VerdictResults.lacksOnlySometimes(verdict) ? VerdictKind.VALID.word() : outcome.verdict();
         boolean unknown = VerdictKind.of(word) == VerdictKind.UNKNOWN;
         List<String> symptoms = Symptoms.of(verdict);
-        Observed observed = !checked
-                ? Observed.NOTHING
-                : scope.reach().realTime() ? Observed.in(folder, faults, verdict) : Observed.inSimulation(folder);
+        RoundObservations observed = !checked
+                ? RoundObservations.NOTHING
+                : scope.reach().realTime()
+                        ? RoundObservations.in(folder, faults, verdict)
+                        : RoundObservations.inSimulation(folder);
         Test test = round.test();
         return new RoundResult(
                 round.number(),
@@ -140,7 +142,7 @@ public record RoundResult(
     }
 
     /** The kinds of fault that may have caused these symptoms. A failed start is not due to faults after which the node served. */
-    Set<String> faultsBehind(List<String> shown, Scope scope) {
+    Set<String> faultsBehind(List<String> shown, HuntScope scope) {
         if (run == null || !shown.stream().allMatch(symptom -> symptom.startsWith(FailedStartRule.NAME + ":"))) {
             return faultsProved.keySet();
         }
@@ -161,10 +163,11 @@ public record RoundResult(
         return faultsProved.keySet();
     }
 
-    private static Map<String, Long> proved(List<Window> faults, Scope scope) {
+    private static Map<String, Long> proved(List<Window> faults, HuntScope scope) {
         Map<String, Long> proved = new TreeMap<>();
         for (Window window : faults) {
-            Observed.effect(window).ifPresent(effect -> proved.merge(Scope.Reach.word(effect), 1L, Long::sum));
+            RoundObservations.effect(window)
+                    .ifPresent(effect -> proved.merge(HuntScope.Reach.word(effect), 1L, Long::sum));
             for (AllowedFault fault : scope.faults()) {
                 // A fault without a proof counts as 0, but is listed, because it may still have caused a violation.
                 if (fault.covers(window.kind(), window.shape())) {
@@ -214,15 +217,15 @@ public record RoundResult(
                 || crashed
                 || verdict.findings().stream()
                         .anyMatch(found ->
-                                lacksFinalReads(found) || found.details().containsKey(Results.OUTAGE));
+                                lacksFinalReads(found) || found.details().containsKey(VerdictResults.OUTAGE));
     }
 
-    static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict, Optional<Swept> sweep) {
-        if (sweep.filter(Swept::leftNodeDown).isPresent()) {
+    static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict, Optional<RoundTrials> sweep) {
+        if (sweep.filter(RoundTrials::leftNodeDown).isPresent()) {
             return sweep.orElseThrow().hadOtherCrash(faults);
         }
         boolean unknown = verdict.kind() == VerdictKind.UNKNOWN;
-        boolean harmed = sweep.map(Swept::record)
+        boolean harmed = sweep.map(RoundTrials::record)
                 .filter(record -> switch (record.ending()) {
                     // The user may have listed the fatal lines as known, and they must not hide the damage.
                     case DAMAGE -> unknown || Symptoms.areOnlyLogLines(Symptoms.of(verdict));
@@ -235,7 +238,7 @@ public record RoundResult(
     }
 
     private static boolean wasRefused(Window fault) {
-        return Scope.AllowedFault.lasts(fault.kind() + ":" + fault.shape())
+        return HuntScope.AllowedFault.lasts(fault.kind() + ":" + fault.shape())
                 && fault.injectEnd() != null
                 && fault.healEnd() == null;
     }
@@ -252,14 +255,14 @@ public record RoundResult(
                 .toList();
     }
 
-    /** Whether the round's sweep ended with a node down, which by itself says nothing against the system. */
+    /** Whether the round's crash-point search ended with a node down, which by itself says nothing against the system. */
     boolean leftNodeDown() {
-        return !suspicious && observed.sweep().filter(Swept::leftNodeDown).isPresent();
+        return !suspicious && observed.sweep().filter(RoundTrials::leftNodeDown).isPresent();
     }
 
     boolean isConclusive() {
         if (leftNodeDown()) {
-            return observed.sweep().orElseThrow().record().trials().stream().anyMatch(Swept::passed);
+            return observed.sweep().orElseThrow().record().trials().stream().anyMatch(RoundTrials::passed);
         }
         return ok > 0 && (kind() == VerdictKind.VALID || (violated() && !undecided));
     }

@@ -8,8 +8,8 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.time.Dice;
-import dev.faultline.hunt.internal.Scope.AllowedFault;
-import dev.faultline.hunt.internal.Scope.Check;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
+import dev.faultline.hunt.internal.HuntScope.Check;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,12 +36,12 @@ final class SimulatedRounds {
     /** A guided search has faults throughout its runs, so they need no bursts. */
     private static final int GUIDED_RATE = 50;
 
-    private final Scope scope;
-    private final Lessons lessons;
+    private final HuntScope scope;
+    private final LearnedSettings lessons;
     private final boolean choosesLatency;
-    private final Map<Style, Integer> largeTurns = new EnumMap<>(Style.class);
+    private final Map<InjectionStyle, Integer> largeTurns = new EnumMap<>(InjectionStyle.class);
 
-    SimulatedRounds(Scope scope, Lessons lessons, boolean choosesLatency) {
+    SimulatedRounds(HuntScope scope, LearnedSettings lessons, boolean choosesLatency) {
         this.scope = scope;
         this.lessons = lessons;
         this.choosesLatency = choosesLatency;
@@ -51,23 +51,23 @@ final class SimulatedRounds {
      * @param number that of the round, from 1
      * @param turn how many rounds of this style the workload has had
      */
-    TestSettings settings(int number, Check check, Style style, int turn, TestSettings common, Dice dice) {
+    TestSettings settings(int number, Check check, InjectionStyle style, int turn, TestSettings common, Dice dice) {
         double grown = Math.min(1, (double) (number - SMALL_ROUNDS) / GROWN_AT);
         // A workload whose small rounds are inconclusive may need more time between faults.
         boolean large = dice.nextDouble() < LARGE_SHARE * grown || lessons.setbacks(check.name()) > 2;
-        if (large && style != Style.GUIDED) {
+        if (large && style != InjectionStyle.GUIDED) {
             int largeTurn = largeTurns.merge(style, 1, Integer::sum) - 1;
             TestSettings load =
-                    Load.of(check, style, largeTurn, scope, lessons, dice).applyTo(common);
+                    RoundLoad.of(check, style, largeTurn, scope, lessons, dice).applyTo(common);
             return withCrashes(
                     style, FaultMix.of(style, largeTurn, scope, lessons, dice).applyTo(load), dice);
         }
-        boolean medium = number > SMALL_ROUNDS && style != Style.GUIDED && dice.below(4) == 0;
-        boolean allNodes = number > SMALL_ROUNDS && style != Style.GUIDED && dice.below(3) > (medium ? 0 : 1);
+        boolean medium = number > SMALL_ROUNDS && style != InjectionStyle.GUIDED && dice.below(4) == 0;
+        boolean allNodes = number > SMALL_ROUNDS && style != InjectionStyle.GUIDED && dice.below(3) > (medium ? 0 : 1);
         int nodes = scope.nodeCounts().get(allNodes ? scope.nodeCounts().size() - 1 : 0);
         TestSettings load = load(check, style, nodes, medium, dice).applyTo(common);
         FaultMix mix = FaultMix.of(style, turn, scope, lessons, dice);
-        if (style == Style.GUIDED) {
+        if (style == InjectionStyle.GUIDED) {
             return mix.applyTo(load).with(Setting.MAX_ERRORS, 100); // The search slows messages too.
         }
         TestSettings settings =
@@ -91,23 +91,24 @@ final class SimulatedRounds {
                 .with(Setting.MAX_ERRORS, 100);
     }
 
-    private Load load(Check check, Style style, int nodes, boolean medium, Dice dice) {
+    private RoundLoad load(Check check, InjectionStyle style, int nodes, boolean medium, Dice dice) {
         int group = check.workload().group(nodes);
         int clients = (4 * nodes + group - 1) / group * group;
-        int rate = style == Style.GUIDED ? GUIDED_RATE : medium || style == Style.NO_FAULTS ? 400 : 200;
+        int rate =
+                style == InjectionStyle.GUIDED ? GUIDED_RATE : medium || style == InjectionStyle.NO_FAULTS ? 400 : 200;
         // Clients of the old leader must give up in time to ask it again after the failover.
-        int timeout = style == Style.FAILOVER ? 1 : 1 + dice.below(3);
-        return new Load(
+        int timeout = style == InjectionStyle.FAILOVER ? 1 : 1 + dice.below(3);
+        return new RoundLoad(
                 check.name(),
                 nodes,
                 clients,
                 Math.min(rate, scope.system().usualRate().orElse(rate)),
                 timeout,
-                Load.varied(check, scope, dice));
+                RoundLoad.varied(check, scope, dice));
     }
 
     /** The mix with about this many short faults. */
-    private FaultMix dense(Style style, int turn, FaultMix mix, int faults, Dice dice) {
+    private FaultMix dense(InjectionStyle style, int turn, FaultMix mix, int faults, Dice dice) {
         Duration hold = switch (style) {
             case CRASHES, TRIGGERS -> mix.hold();
             case FAILOVER -> FaultMix.millis(1500, 4000, dice);
@@ -119,13 +120,13 @@ final class SimulatedRounds {
                 ? 250
                 : hold.plus(interval.multipliedBy(2)).toMillis();
         Duration time = Duration.ofSeconds(faults * millis / 1000);
-        List<String> words = style == Style.FAILOVER ? List.of(failover(turn)) : mix.words();
+        List<String> words = style == InjectionStyle.FAILOVER ? List.of(failover(turn)) : mix.words();
         return new FaultMix(words, mix.targets(), hold, interval, mix.overlap(), time);
     }
 
     /** A leader that is cut off or paused comes back with outdated beliefs, so these kinds take turns. Other rounds kill it. */
     private String failover(int turn) {
-        List<AllowedFault> all = Style.FAILOVER.faults(scope);
+        List<AllowedFault> all = InjectionStyle.FAILOVER.faults(scope);
         List<AllowedFault> surviving = all.stream()
                 .filter(fault -> fault.kind().processEffect() != ProcessEffect.KILLED)
                 .toList();
@@ -133,16 +134,18 @@ final class SimulatedRounds {
         return kinds.get(kinds.size() - 1 - turn % kinds.size()).word();
     }
 
-    private TestSettings withCrashes(Style style, TestSettings settings, Dice dice) {
-        if (style == Style.NO_FAULTS
+    private TestSettings withCrashes(InjectionStyle style, TestSettings settings, Dice dice) {
+        if (style == InjectionStyle.NO_FAULTS
                 || scope.hittable(settings.get(Setting.NODES)).isEmpty()) {
             return settings;
         }
         // A final restart shows what is wrong only on disk, but hides what is wrong only in memory.
         boolean restart = scope.mayKillAny() && dice.below(3) == 0;
         return FaultMix.withManyFaults(settings)
-                .with(Setting.TARGETS, style == Style.TRIGGERS ? scope.targets() : settings.get(Setting.TARGETS))
-                .with(Setting.TRAP, style == Style.TRIGGERS ? traps(dice) : List.of())
+                .with(
+                        Setting.TARGETS,
+                        style == InjectionStyle.TRIGGERS ? scope.targets() : settings.get(Setting.TARGETS))
+                .with(Setting.TRAP, style == InjectionStyle.TRIGGERS ? traps(dice) : List.of())
                 .with(
                         Setting.FINAL_RESTART,
                         restart && settings.get(Setting.TARGETS).contains("all"));

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Chooses the traps that a sweep cannot provoke: those of an aged cluster, of the first start, and at rare log lines. Not thread-safe. */
+/** Chooses the traps that a crash-point search cannot provoke: those of an aged cluster, of the first start, and at rare log lines. Not thread-safe. */
 final class TrapChoice {
     private static final int PER_ROUND = 10;
     private static final int LINES_PER_ROUND = 5;
@@ -23,7 +23,7 @@ final class TrapChoice {
     /** A call that a node makes less often than this in a round is rare. */
     private static final int FREQUENT = 50;
 
-    private final Scope scope;
+    private final HuntScope scope;
 
     /** The most calls that a node made in one round, by point. */
     private final Map<String, Long> points = new TreeMap<>();
@@ -42,11 +42,11 @@ final class TrapChoice {
         }
     }
 
-    TrapChoice(Scope scope) {
+    TrapChoice(HuntScope scope) {
         this.scope = scope;
     }
 
-    void learn(Observed seen) {
+    void learn(RoundObservations seen) {
         seen.points().forEach((point, calls) -> points.merge(point, calls, Math::max));
         startPoints.addAll(seen.startPoints());
         seen.lines().forEach((phrase, count) -> lines.merge(phrase, count, Long::sum));

@@ -2,8 +2,8 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.fault.internal.trap.TrapWatcher;
-import dev.faultline.harness.store.internal.SweepRecord.Ending;
-import dev.faultline.harness.store.internal.SweepRecord.Pair;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Ending;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Pair;
 import dev.faultline.harness.store.internal.Symptoms;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the traps that made a sweep fail, by repeating them on new clusters. It begins with the last trial. Damage can show several
+ * Finds the traps that made a crash-point search fail, by repeating them on new clusters. It begins with the last trial. Damage can show several
  * restarts later, so if that trial passes, the search adds more and more of the earlier ones. It then shortens the list that fails.
  * Here a trial is a value of {@code --trap}, followed by those that wait for its recovery. Not thread-safe.
  */
@@ -20,7 +20,7 @@ final class TrapSearch {
     private static final int ROUNDS_MAX = 10;
 
     final RoundResult origin;
-    final Swept sweep;
+    final RoundTrials sweep;
 
     private final List<List<List<String>>> candidates = new ArrayList<>();
     private final List<List<List<String>>> passed = new ArrayList<>();
@@ -29,8 +29,8 @@ final class TrapSearch {
     private boolean hasFailed;
     private int rounds;
 
-    /** The search after a sweep that has not failed is over at once. */
-    TrapSearch(RoundResult origin, Swept sweep) {
+    /** The search after a crash-point search that has not failed is over at once. */
+    TrapSearch(RoundResult origin, RoundTrials sweep) {
         this.origin = origin;
         this.sweep = sweep;
         List<List<String>> last = trials(sweep.record().suspects());
@@ -76,7 +76,7 @@ final class TrapSearch {
     }
 
     /** Takes the result of the round with the {@linkplain #next next} traps. */
-    void learn(RoundResult round, Swept repeated) {
+    void learn(RoundResult round, RoundTrials repeated) {
         rounds++;
         boolean onlyOtherLogLines =
                 Symptoms.areOnlyLogLines(round.symptoms()) && Collections.disjoint(round.symptoms(), origin.symptoms());
@@ -88,7 +88,7 @@ final class TrapSearch {
         } else if (failing.isEmpty()
                 && !origin.violated()
                 && repeated.outlasted().stream().anyMatch(error -> error.equals(sweep.givenUp()))) {
-            hasFailed = false; // The sweep gave up on a node that would have started.
+            hasFailed = false; // The crash-point search gave up on a node that would have started.
             candidates.clear();
         } else {
             passed.add(candidate());
@@ -115,12 +115,12 @@ final class TrapSearch {
                 + String.join("', then '", traps(failing)) + "'";
     }
 
-    /** How many rounds the search has had. They follow that of the sweep. */
+    /** How many rounds the search has had. They follow that of the crash-point search. */
     int rounds() {
         return rounds;
     }
 
-    /** Whether the sweep has failed, and any of its trials could still be the cause. */
+    /** Whether the crash-point search has failed, and any of its trials could still be the cause. */
     boolean isUnresolved() {
         return hasFailed && confirmation().isEmpty();
     }

@@ -3,7 +3,7 @@ package dev.faultline.capacity.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.faultline.capacity.internal.Step.Result;
+import dev.faultline.capacity.internal.StepResult.Result;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.operation.Completion;
 import java.time.Duration;
@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StepCheckTest {
     private static final long MILLI = 1_000_000;
 
-    private static Step step(String objective, long lateMillis, long latencyMillis, CpuUse cpu) {
-        List<Request> requests = LongStream.range(0, 100)
+    private static StepResult step(String objective, long lateMillis, long latencyMillis, CpuUse cpu) {
+        List<TimedRequest> requests = LongStream.range(0, 100)
                 .map(i -> 10 * i)
-                .mapToObj(due -> new Request(
+                .mapToObj(due -> new TimedRequest(
                         "add",
                         due * MILLI,
                         (due + lateMillis) * MILLI,
@@ -46,7 +46,7 @@ class StepCheckTest {
         """)
     void a_miss_counts_against_the_system_only_if_nothing_else_explains_it(
             long late, long latency, double machine, double container, Result result, String reason) {
-        Step step = step("p99<20ms", late, latency, new CpuUse(machine, "app", container, null));
+        StepResult step = step("p99<20ms", late, latency, new CpuUse(machine, "app", container, null));
 
         assertThat(step.result()).isEqualTo(result);
         assertThat(step.reason()).startsWith(reason);

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CoverageTest {
-    private static final Scope SCOPE = Hunts.scope(List.of("register"), Map.of(), List.of());
+    private static final HuntScope SCOPE = Hunts.scope(List.of("register"), Map.of(), List.of());
     private static final RoundResult GOOD = result("register", "valid", 100, 1);
 
     private static String verdict(RoundResult... rounds) {
-        Coverage coverage = new Coverage(SCOPE, Continuation.NONE);
+        Coverage coverage = new Coverage(SCOPE, ResumedHunt.NONE);
         Stream.of(rounds).forEach(coverage::add);
         return coverage.record(1, "hunt", 1, null, List.of()).verdict();
     }
@@ -41,7 +41,7 @@ class CoverageTest {
     @Test
     void an_assertion_must_be_reached_only_if_it_is_required() {
         RoundResult missed = checked("valid", When.SOMETIMES, Phase.REPORTED, Outcome.REQUIRED);
-        Coverage optional = new Coverage(SCOPE, Continuation.NONE);
+        Coverage optional = new Coverage(SCOPE, ResumedHunt.NONE);
         optional.add(checked("valid", When.SOMETIMES, Phase.REPORTED, Outcome.NO_ANSWER));
         HuntRecord hunt = optional.record(1, "hunt", 1, null, List.of());
 
@@ -73,7 +73,7 @@ class CoverageTest {
     @Test
     void a_hunt_that_left_a_workload_without_a_round_does_not_pass() {
         Coverage coverage =
-                new Coverage(Hunts.scope(List.of("register", "bank"), Map.of(), List.of()), Continuation.NONE);
+                new Coverage(Hunts.scope(List.of("register", "bank"), Map.of(), List.of()), ResumedHunt.NONE);
         coverage.add(GOOD);
         HuntRecord hunt = coverage.record(1, "hunt", 1, null, List.of());
 
@@ -91,7 +91,7 @@ class CoverageTest {
 
     @Test
     void a_failover_that_never_happened_is_reported() {
-        Coverage coverage = new Coverage(SCOPE, Continuation.NONE);
+        Coverage coverage = new Coverage(SCOPE, ResumedHunt.NONE);
         coverage.add(Hunts.troubled("failover", false, true, false));
         coverage.add(Hunts.troubled("failover", false, false, false));
         assertThat(coverage.record(1, "hunt", 1, null, List.of()).notCovered())
@@ -107,7 +107,7 @@ class CoverageTest {
     void a_violation_that_did_not_recur_is_still_invalid() {
         HuntRecord.Finding once = new HuntRecord.Finding(
                 result("bank", "invalid", 5, 1), List.of("bank"), List.of(), 3, false, null, null);
-        HuntRecord record = new Coverage(SCOPE, Continuation.NONE).record(1, "hunt", 1, null, List.of(once));
+        HuntRecord record = new Coverage(SCOPE, ResumedHunt.NONE).record(1, "hunt", 1, null, List.of(once));
         assertThat(record.verdict()).isEqualTo("invalid");
         assertThat(HuntText.result(record, false)).anyMatch(line -> line.contains("did not recur in 3 attempts"));
     }
@@ -115,10 +115,10 @@ class CoverageTest {
     @Test
     void a_hunt_that_was_asked_for_disk_faults_does_not_pass_if_no_trap_springs() {
         Coverage named =
-                new Coverage(Hunts.inRealTime(SCOPE, false, TrapEffect.KILL, TrapEffect.LOSE), Continuation.NONE);
-        Coverage byDefault = new Coverage(Hunts.inRealTime(SCOPE, false, TrapEffect.KILL), Continuation.NONE);
+                new Coverage(Hunts.inRealTime(SCOPE, false, TrapEffect.KILL, TrapEffect.LOSE), ResumedHunt.NONE);
+        Coverage byDefault = new Coverage(Hunts.inRealTime(SCOPE, false, TrapEffect.KILL), ResumedHunt.NONE);
         for (int i = 0; i < 2; i++) {
-            RoundResult round = result("register", Style.CRASH_POINTS.word(), "valid", 100, 1);
+            RoundResult round = result("register", InjectionStyle.CRASH_POINTS.word(), "valid", 100, 1);
             named.add(round);
             byDefault.add(round);
         }

@@ -36,7 +36,7 @@ class CrashImageRoundsTest {
     }
 
     private static HuntRecord hunt(RoundResult... rounds) {
-        Coverage coverage = new Coverage(Hunts.withImages(), Continuation.NONE);
+        Coverage coverage = new Coverage(Hunts.withImages(), ResumedHunt.NONE);
         Stream.of(rounds).forEach(coverage::add);
         return coverage.record(1, "hunt", 10, 0.5, List.of());
     }

@@ -45,7 +45,7 @@ class FindingsTest {
                 false,
                 1,
                 List.of(),
-                Observed.NOTHING);
+                RoundObservations.NOTHING);
         return new Findings.Violation(
                 result, new TestBuilder(new SingleLeader(), new Register()).build(new Seed(1)), Map.of());
     }

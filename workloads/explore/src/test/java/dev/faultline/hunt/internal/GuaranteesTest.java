@@ -9,8 +9,8 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
-import dev.faultline.hunt.internal.Scope.AllowedFault;
-import dev.faultline.hunt.internal.Scope.Check;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
+import dev.faultline.hunt.internal.HuntScope.Check;
 import dev.faultline.sim.SimulationSource;
 import dev.faultline.systems.reference.ReferenceSystem;
 import dev.faultline.workloads.append.Append;
@@ -87,7 +87,7 @@ class GuaranteesTest {
         return new Guarantees(
                         List.of(named), Map.of("consistency", "serializable"), List.of("none"), List.of(), 3, Map.of())
                 .scope(new Program(), Words.byName(known, Workload::name), new SimulationSource()).checks().stream()
-                        .map(Scope.Check::name)
+                        .map(HuntScope.Check::name)
                         .toList();
     }
 

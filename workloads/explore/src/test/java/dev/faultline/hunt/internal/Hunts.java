@@ -20,29 +20,29 @@ final class Hunts {
     private Hunts() {}
 
     /** The simulated single-leader cluster, with three workloads to choose from. */
-    static Scope scope(List<String> workloads, Map<String, String> options, List<String> faults) {
+    static HuntScope scope(List<String> workloads, Map<String, String> options, List<String> faults) {
         List<Workload<?>> known = List.of(new Register(), new Append(), new Bank());
         return new Guarantees(workloads, options, faults, List.of(), null, Map.of())
                 .scope(new SingleLeader(), Words.byName(known, Workload::name), new SimulationSource());
     }
 
-    static Scope scope() {
+    static HuntScope scope() {
         return scope(List.of(), Map.of(), List.of());
     }
 
-    static Scope withTraps(boolean firstStart, TrapEffect... effects) {
+    static HuntScope withTraps(boolean firstStart, TrapEffect... effects) {
         return inRealTime(scope(), firstStart, effects);
     }
 
-    static Scope inRealTime(Scope base, boolean firstStart, TrapEffect... effects) {
-        return new Scope(
+    static HuntScope inRealTime(HuntScope base, boolean firstStart, TrapEffect... effects) {
+        return new HuntScope(
                 base.system(),
                 base.checks(),
                 base.faults(),
                 base.targets(),
                 base.nodeCounts(),
                 List.of(),
-                new Scope.Reach(true, List.of(effects), List.of(), firstStart, Map.of()));
+                new HuntScope.Reach(true, List.of(effects), List.of(), firstStart, Map.of()));
     }
 
     static RoundResult result(String workload, String verdict, long ok, long kills) {
@@ -50,11 +50,11 @@ final class Hunts {
     }
 
     static RoundResult result(String workload, String style, String verdict, long ok, long kills) {
-        return result(workload, style, verdict, ok, kills, Observed.NOTHING);
+        return result(workload, style, verdict, ok, kills, RoundObservations.NOTHING);
     }
 
     static RoundResult checked(String verdict, CheckRecord record) {
-        var seen = new Observed(
+        var seen = new RoundObservations(
                 Map.of(),
                 Set.of(),
                 List.of(),
@@ -67,7 +67,7 @@ final class Hunts {
     }
 
     private static RoundResult result(
-            String workload, String style, String verdict, long ok, long kills, Observed seen) {
+            String workload, String style, String verdict, long ok, long kills, RoundObservations seen) {
         return new RoundResult(
                 1,
                 workload,
@@ -110,19 +110,19 @@ final class Hunts {
                 false,
                 1,
                 List.of(),
-                Observed.NOTHING);
+                RoundObservations.NOTHING);
     }
 
-    static Scope withImages(TrapEffect... effects) {
-        Scope base = scope(List.of("register"), Map.of(), List.of());
-        return new Scope(
+    static HuntScope withImages(TrapEffect... effects) {
+        HuntScope base = scope(List.of("register"), Map.of(), List.of());
+        return new HuntScope(
                 base.system(),
                 base.checks(),
                 base.faults(),
                 base.targets(),
                 List.of(1),
                 List.of(),
-                new Scope.Reach(true, List.of(effects), List.of("lose"), false, Map.of()));
+                new HuntScope.Reach(true, List.of(effects), List.of("lose"), false, Map.of()));
     }
 
     static RoundResult imaged(String verdict, CrashImagesRecord images) {
@@ -132,7 +132,7 @@ final class Hunts {
                 verdict,
                 100,
                 1,
-                new Observed(
+                new RoundObservations(
                         Map.of(),
                         Set.of(),
                         List.of(),
@@ -143,8 +143,8 @@ final class Hunts {
                         Optional.of(images)));
     }
 
-    static RoundResult swept(int number, String verdict, Swept swept, List<String> symptoms, boolean suspicious) {
-        Observed seen = new Observed(
+    static RoundResult swept(int number, String verdict, RoundTrials swept, List<String> symptoms, boolean suspicious) {
+        RoundObservations seen = new RoundObservations(
                 Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.of(swept), Optional.empty());
         return new RoundResult(
                 number,

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.collections.TotalQueueChecker;
 import dev.faultline.checkers.internal.watch.WatchChecker;
-import dev.faultline.harness.fault.internal.trap.Loss;
+import dev.faultline.harness.fault.internal.trap.LostData;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
-import dev.faultline.harness.run.internal.verdict.Results;
+import dev.faultline.harness.run.internal.verdict.VerdictResults;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.SweepRecord;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,9 +49,9 @@ class RoundResultTest {
         assertThat(RoundResult.isSuspicious(down, verdict)).isTrue();
     }
 
-    private static Optional<Swept> sweep(SweepRecord.Ending ending) {
-        var record = new SweepRecord(List.of(), List.of(), List.of(), List.of(), Map.of(), ending, List.of());
-        return Optional.of(new Swept(record, null, List.of()));
+    private static Optional<RoundTrials> sweep(CrashTrialsRecord.Ending ending) {
+        var record = new CrashTrialsRecord(List.of(), List.of(), List.of(), List.of(), Map.of(), ending, List.of());
+        return Optional.of(new RoundTrials(record, null, List.of()));
     }
 
     @Test
@@ -59,9 +59,9 @@ class RoundResultTest {
         var faults = new FaultsRecord(List.of(), RECOVERED, List.of());
         var verdict = verdict("invalid", new VerdictRecord.Found("logs", "invalid", "panic", Map.of()));
 
-        assertThat(RoundResult.isSuspicious(faults, verdict, sweep(SweepRecord.Ending.DAMAGE)))
+        assertThat(RoundResult.isSuspicious(faults, verdict, sweep(CrashTrialsRecord.Ending.DAMAGE)))
                 .isTrue();
-        assertThat(RoundResult.isSuspicious(faults, verdict, sweep(SweepRecord.Ending.LIMIT)))
+        assertThat(RoundResult.isSuspicious(faults, verdict, sweep(CrashTrialsRecord.Ending.LIMIT)))
                 .isFalse();
     }
 
@@ -94,7 +94,7 @@ class RoundResultTest {
     @Test
     void an_outage_after_the_faults_is_suspicious_also_beside_a_violation() {
         var faults = new FaultsRecord(List.of(), RECOVERED, List.of());
-        var outage = new VerdictRecord.Found("proof", "unknown", "why", Map.of(Results.OUTAGE, true));
+        var outage = new VerdictRecord.Found("proof", "unknown", "why", Map.of(VerdictResults.OUTAGE, true));
         var stale = new VerdictRecord.Found("linearizable", "invalid", "why", Map.of());
 
         assertThat(RoundResult.isSuspicious(faults, verdict("unknown", outage))).isTrue();
@@ -130,9 +130,9 @@ class RoundResultTest {
 
     @Test
     void a_trap_that_found_no_write_to_tear_counts_as_a_plain_power_failure() {
-        assertThat(Observed.effect(disk("trap-torn", true, new Loss(900, 900, 1, 0, 512, 900).numbers())))
+        assertThat(RoundObservations.effect(disk("trap-torn", true, new LostData(900, 900, 1, 0, 512, 900).numbers())))
                 .contains(TrapEffect.TORN);
-        assertThat(Observed.effect(disk("trap-torn", true, new Loss(90, 90, 1, 0, 0, 0).numbers())))
+        assertThat(RoundObservations.effect(disk("trap-torn", true, new LostData(90, 90, 1, 0, 0, 0).numbers())))
                 .contains(TrapEffect.LOSE);
     }
 }

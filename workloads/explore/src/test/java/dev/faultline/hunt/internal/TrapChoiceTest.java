@@ -21,8 +21,8 @@ class TrapChoiceTest {
         return new TrapChoice(Hunts.withTraps(firstStart, effects));
     }
 
-    private static Observed seen(Map<String, Long> points, String... sprung) {
-        return new Observed(
+    private static RoundObservations seen(Map<String, Long> points, String... sprung) {
+        return new RoundObservations(
                 points,
                 Set.of("sync db"),
                 List.of(sprung),
@@ -82,7 +82,7 @@ class TrapChoiceTest {
         assertThat(choice.onEvents(dice))
                 .startsWith("kill log became leader at term")
                 .endsWith("kill leader-change");
-        assertThat(Observed.phrase("{\"ts\":\"2026-01-02\",\"msg\":\"8e9e05c5 became leader at term 3\"}"))
+        assertThat(RoundObservations.phrase("{\"ts\":\"2026-01-02\",\"msg\":\"8e9e05c5 became leader at term 3\"}"))
                 .contains("became leader at term");
     }
 }

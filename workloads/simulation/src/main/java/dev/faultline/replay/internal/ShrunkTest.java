@@ -1,7 +1,7 @@
 package dev.faultline.replay.internal;
 
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.asked.AskedWorkload;
+import dev.faultline.harness.run.asked.ScriptedWorkload;
 import dev.faultline.harness.run.internal.settings.Setting;
 
 /** Recognizes the tests that shrinking leaves. */
@@ -12,7 +12,7 @@ public final class ShrunkTest {
     private ShrunkTest() {}
 
     public static boolean isShrunk(Test test) {
-        return test.workload() instanceof AskedWorkload<?>
+        return test.workload() instanceof ScriptedWorkload<?>
                 || test.settings()
                         .find(Setting.SCHEDULE)
                         .filter(file -> file.endsWith(SCHEDULE))

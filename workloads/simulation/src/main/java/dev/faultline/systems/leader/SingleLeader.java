@@ -75,7 +75,7 @@ public final class SingleLeader extends ReferenceSystem
 
     @Override
     public String recoveryCriterion() {
-        return Recovery.CRITERION;
+        return RecoveryCheck.CRITERION;
     }
 
     @Override
@@ -93,11 +93,11 @@ public final class SingleLeader extends ReferenceSystem
 
     @Override
     public Optional<String> recovered(Cluster cluster, Duration timeout) {
-        return new Recovery(this, cluster, timeout).missing();
+        return new RecoveryCheck(this, cluster, timeout).missing();
     }
 
     @Override
     public boolean hasCaughtUp(Node node) {
-        return Recovery.reads(node, PROBE_TIMEOUT);
+        return RecoveryCheck.reads(node, PROBE_TIMEOUT);
     }
 }

@@ -97,8 +97,8 @@ public final class Leaderless extends ReferenceSystem
     /** A majority. For data in replicas, as many nodes as it takes to include enough replicas of every key. */
     @Override
     public int quorum(int nodes, String workload, Options options) {
-        return Keeper.of(workload, options) == Keeper.COPIES
-                ? Math.max(quorum(nodes), Keeper.nodesForCopies(nodes, options))
+        return StorageMechanism.of(workload, options) == StorageMechanism.COPIES
+                ? Math.max(quorum(nodes), StorageMechanism.nodesForCopies(nodes, options))
                 : quorum(nodes);
     }
 
@@ -109,7 +109,7 @@ public final class Leaderless extends ReferenceSystem
 
     @Override
     public ReadGuarantee readGuarantee(Options options) {
-        return Keeper.quorumsOverlap(options) ? ReadGuarantee.FRESH : ReadGuarantee.MAY_BE_STALE;
+        return StorageMechanism.quorumsOverlap(options) ? ReadGuarantee.FRESH : ReadGuarantee.MAY_BE_STALE;
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.faultline.systems.leaderless;
 
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.node.Bug;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +156,7 @@ final class ProgramOptions {
         words.remove("bug", NO_BUG);
         // With mixed levels, a request that specifies no level needs only the weakest one.
         words.replaceAll((name, word) -> word.equals(ClientLevel.MIXED) ? "one" : word);
-        if (!Behavior.of(options).storesBallotsFirst()) {
+        if (!ReleaseBehavior.of(options).storesBallotsFirst()) {
             words.put("store-ballots-first", "no");
         }
         return words;

@@ -1,7 +1,7 @@
 package dev.faultline.systems.reference;
 
 import dev.faultline.harness.internal.FileTrees;
-import dev.faultline.harness.internal.NewerLibrary;
+import dev.faultline.harness.internal.LibraryVersionCheck;
 import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.node.real.Main;
 import io.netty.buffer.ByteBuf;
@@ -46,14 +46,14 @@ final class NodeJar {
 
     /** Returns the jar, which is built on first use. */
     static byte[] bytes() {
-        NewerLibrary.require(
+        LibraryVersionCheck.require(
                 NodeJar.class,
                 "io.netty.channel.nio.NioIoHandler",
                 "a reference cluster in containers needs Netty 4.2");
-        return Made.BYTES;
+        return LazyJar.BYTES;
     }
 
-    private static final class Made {
+    private static final class LazyJar {
         static final byte[] BYTES = make();
     }
 

@@ -12,7 +12,7 @@ record ProtocolCounters(ProtocolClient client) implements Counters {
 
     @Override
     public long read(String name) throws Exception {
-        return Values.number(client.perform(new CounterOperation.Read(name)));
+        return ResponseValues.number(client.perform(new CounterOperation.Read(name)));
     }
 
     @Override

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The client for locks and the resources that they protect. It remembers the token of each lock that it acquired. */
 final class ProtocolLocks implements Locks {
-    private record Held(long token, Duration lease) {}
+    private record HeldLock(long token, Duration lease) {}
 
     private final ProtocolClient client;
-    private final Map<String, Held> held = new HashMap<>();
+    private final Map<String, HeldLock> held = new HashMap<>();
 
     ProtocolLocks(ProtocolClient client) {
         this.client = client;
@@ -21,30 +21,30 @@ final class ProtocolLocks implements Locks {
 
     @Override
     public @Nullable Long acquire(String lock, Duration lease) throws Exception {
-        Long token = Values.numberOrNull(client.perform(new LockOperation.Acquire(lock, lease.toMillis())));
+        Long token = ResponseValues.numberOrNull(client.perform(new LockOperation.Acquire(lock, lease.toMillis())));
         if (token != null) {
-            held.put(lock, new Held(token, lease));
+            held.put(lock, new HeldLock(token, lease));
         }
         return token;
     }
 
     @Override
     public boolean renew(String lock) throws Exception {
-        Held mine = held.get(lock);
+        HeldLock mine = held.get(lock);
         return mine != null
-                && Values.yes(client.perform(
+                && ResponseValues.yes(client.perform(
                         new LockOperation.Renew(lock, mine.token(), mine.lease().toMillis())));
     }
 
     @Override
     public boolean release(String lock) throws Exception {
-        Held mine = held.get(lock);
-        return mine != null && Values.yes(client.perform(new LockOperation.Release(lock, mine.token())));
+        HeldLock mine = held.get(lock);
+        return mine != null && ResponseValues.yes(client.perform(new LockOperation.Release(lock, mine.token())));
     }
 
     @Override
     public boolean write(String lock, long token, long value, boolean fenced) throws Exception {
-        return Values.yes(client.perform(new LockOperation.ResourceWrite(lock, token, value, fenced)));
+        return ResponseValues.yes(client.perform(new LockOperation.ResourceWrite(lock, token, value, fenced)));
     }
 
     @Override
@@ -56,7 +56,7 @@ final class ProtocolLocks implements Locks {
         if (value instanceof Value.Pair pair) {
             return new Written(pair.first(), pair.second());
         }
-        throw Values.unexpected("token and value", value);
+        throw ResponseValues.unexpected("token and value", value);
     }
 
     @Override

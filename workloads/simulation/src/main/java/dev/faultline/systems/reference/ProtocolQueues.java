@@ -13,7 +13,7 @@ record ProtocolQueues(ProtocolClient client) implements Queues {
 
     @Override
     public @Nullable Long dequeue(String queue) throws Exception {
-        return Values.numberOrNull(client.perform(new QueueOperation.Dequeue(queue)));
+        return ResponseValues.numberOrNull(client.perform(new QueueOperation.Dequeue(queue)));
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record ProtocolRegisters(ProtocolClient client, IntFunction<String> addresses) implements Memberships {
     @Override
     public @Nullable Long read(String key) throws Exception {
-        return Values.numberOrNull(client.perform(new RegisterOperation.Read(key)));
+        return ResponseValues.numberOrNull(client.perform(new RegisterOperation.Read(key)));
     }
 
     @Override
@@ -31,7 +31,7 @@ record ProtocolRegisters(ProtocolClient client, IntFunction<String> addresses) i
 
     @Override
     public boolean compareAndSet(String key, long expected, long value) throws Exception {
-        return Values.yes(client.perform(new RegisterOperation.CompareAndSet(key, expected, value)));
+        return ResponseValues.yes(client.perform(new RegisterOperation.CompareAndSet(key, expected, value)));
     }
 
     @Override
@@ -47,7 +47,7 @@ record ProtocolRegisters(ProtocolClient client, IntFunction<String> addresses) i
     @Override
     public List<Integer> members() throws Exception {
         Value answer = client.ask(new MemberRequest.Members());
-        return Values.numbers(answer).stream().map(Math::toIntExact).toList();
+        return ResponseValues.numbers(answer).stream().map(Math::toIntExact).toList();
     }
 
     @Override

@@ -15,7 +15,7 @@ record ProtocolSets(ProtocolClient client) implements Sets {
 
     @Override
     public Collection<Long> read() throws Exception {
-        return Values.numbers(client.perform(new SetOperation.Read(NAME)));
+        return ResponseValues.numbers(client.perform(new SetOperation.Read(NAME)));
     }
 
     @Override

@@ -14,7 +14,7 @@ record ProtocolTasks(ProtocolClient client) implements Tasks {
 
     @Override
     public Collection<Task> list() throws Exception {
-        return Values.rows(client.perform(new TaskOperation.Tasks())).stream()
+        return ResponseValues.rows(client.perform(new TaskOperation.Tasks())).stream()
                 .map(ProtocolTasks::task)
                 .toList();
     }

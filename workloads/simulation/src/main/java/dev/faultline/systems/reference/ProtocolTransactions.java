@@ -37,7 +37,7 @@ final class ProtocolTransactions extends VersionedTransactions {
         @Override
         public Map<String, Held> read(Collection<String> records) throws Exception {
             List<String> names = List.copyOf(records);
-            List<List<Long>> rows = Values.rows(client.perform(new RecordOperation.Read(names)));
+            List<List<Long>> rows = ResponseValues.rows(client.perform(new RecordOperation.Read(names)));
             Map<String, Held> held = new HashMap<>();
             for (int i = 0; i < names.size(); i++) {
                 List<Long> row = rows.get(i);
@@ -48,7 +48,7 @@ final class ProtocolTransactions extends VersionedTransactions {
 
         @Override
         public boolean commit(Map<String, Long> unchanged, Map<String, List<Long>> changes) throws Exception {
-            return Values.yes(
+            return ResponseValues.yes(
                     client.perform(new RecordOperation.Commit(new TreeMap<>(unchanged), new TreeMap<>(changes))));
         }
     }

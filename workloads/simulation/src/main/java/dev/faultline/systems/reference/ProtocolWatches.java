@@ -29,7 +29,7 @@ final class ProtocolWatches implements Watches {
 
     @Override
     public Written write(List<Change> changes) throws Exception {
-        List<Long> answer = Values.numbers(client.perform(new WatchOperation.Write(changes.stream()
+        List<Long> answer = ResponseValues.numbers(client.perform(new WatchOperation.Write(changes.stream()
                 .map(change -> new WatchOperation.Change(change.key(), change.value()))
                 .toList())));
         List<Long> changed = answer.subList(1, answer.size());
@@ -42,7 +42,7 @@ final class ProtocolWatches implements Watches {
 
     @Override
     public Snapshot read() throws Exception {
-        List<List<Long>> rows = Values.rows(client.perform(new WatchOperation.Read()));
+        List<List<Long>> rows = ResponseValues.rows(client.perform(new WatchOperation.Read()));
         return new Snapshot(
                 rows.get(0).get(0),
                 rows.stream().skip(1).map(ProtocolWatches::event).toList());
@@ -94,7 +94,7 @@ final class ProtocolWatches implements Watches {
     /** A poll changes nothing on the node, so its failure is definite. */
     private List<List<Long>> fetch(List<Cursor> positions, int limit) throws Exception {
         try {
-            return Values.rows(client.perform(new WatchOperation.Poll(positions, limit)));
+            return ResponseValues.rows(client.perform(new WatchOperation.Poll(positions, limit)));
         } catch (IOException | TimeoutException e) {
             throw new DefiniteFailure(String.valueOf(e.getMessage()), e);
         }

@@ -149,7 +149,7 @@ public abstract class ReferenceSystem extends ReferenceClients {
     public Optional<SortedSet<String>> members(Node node, Cluster cluster) {
         try (ProtocolClient client = ProtocolClient.of(node, PROBE_TIMEOUT)) {
             SortedSet<String> names = new TreeSet<>();
-            Values.numbers(client.ask(new MemberRequest.Members())).forEach(number -> names.add("n" + number));
+            ResponseValues.numbers(client.ask(new MemberRequest.Members())).forEach(number -> names.add("n" + number));
             return Optional.of(names);
         } catch (Exception e) {
             LOG.debug("{} does not tell the members", node, e);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * the connection belongs to one thread, and makes progress only while that thread waits.
  */
 final class SocketConnection implements Connection {
-    private record Later(long nanos, long order, Runnable action) {}
+    private record ScheduledTask(long nanos, long order, Runnable action) {}
 
     /** No two connections of this JVM have the same name, and a cluster's clients are in one JVM. */
     private static final AtomicLong COUNT = new AtomicLong();
@@ -28,8 +28,8 @@ final class SocketConnection implements Connection {
     private final Clock clock = Clock.system();
     private final String name = "c" + COUNT.incrementAndGet();
     private final InetSocketAddress node;
-    private final PriorityQueue<Later> later =
-            new PriorityQueue<>(Comparator.comparingLong(Later::nanos).thenComparingLong(Later::order));
+    private final PriorityQueue<ScheduledTask> later =
+            new PriorityQueue<>(Comparator.comparingLong(ScheduledTask::nanos).thenComparingLong(ScheduledTask::order));
 
     /** The callbacks to run if the connection breaks. */
     private final List<Runnable> unanswered = new ArrayList<>();
@@ -93,7 +93,7 @@ final class SocketConnection implements Connection {
 
     @Override
     public void after(Duration time, Runnable action) {
-        later.add(new Later(clock.nanos() + time.toNanos(), ++orders, action));
+        later.add(new ScheduledTask(clock.nanos() + time.toNanos(), ++orders, action));
     }
 
     @Override
@@ -126,7 +126,7 @@ final class SocketConnection implements Connection {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        Later next = later.peek();
+        ScheduledTask next = later.peek();
         long now = clock.nanos();
         if (next != null && next.nanos() <= now) {
             later.remove();

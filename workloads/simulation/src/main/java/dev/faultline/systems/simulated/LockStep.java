@@ -1,7 +1,7 @@
 package dev.faultline.systems.simulated;
 
+import dev.faultline.clients.internal.ExecutableLookup;
 import dev.faultline.clients.internal.OperationLine;
-import dev.faultline.clients.internal.Programs;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.ReadGuarantee;
 import dev.faultline.harness.client.TakesOperations;
@@ -66,7 +66,7 @@ public final class LockStep extends SimulatedSystem
             throw new IllegalArgumentException(
                     COMMAND + ": must name the program of the nodes, as in --option command=./node");
         }
-        words.set(0, Programs.find(COMMAND, words.get(0), Path.of("")).toString());
+        words.set(0, ExecutableLookup.find(COMMAND, words.get(0), Path.of("")).toString());
         return words;
     }
 

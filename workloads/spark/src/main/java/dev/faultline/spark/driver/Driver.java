@@ -59,13 +59,13 @@ public final class Driver {
         for (int frame = in.read(); frame >= 0; frame = in.read()) {
             int number = in.readInt();
             if (frame == Frames.PERFORM) {
-                Errand worker = new Errand(in.readUTF(), jars);
+                ExecutorTask worker = new ExecutorTask(in.readUTF(), jars);
                 List<byte[]> parts = Frames.row(in);
                 pool.execute(() -> answer(number, () -> perform(worker, parts)));
             } else {
                 int groups = in.readInt();
-                Errand mapper = new Errand(in.readUTF(), jars);
-                Errand worker = new Errand(in.readUTF(), jars);
+                ExecutorTask mapper = new ExecutorTask(in.readUTF(), jars);
+                ExecutorTask worker = new ExecutorTask(in.readUTF(), jars);
                 byte[] request = Frames.bytes(in);
                 List<byte[]> parts = Frames.row(in);
                 pool.execute(() -> answer(number, () -> regroup(groups, mapper, worker, request, parts)));
@@ -74,13 +74,14 @@ public final class Driver {
     }
 
     /** Runs one task for each part. Spark assigns it to a free core, and retries it if the executor is lost. */
-    private List<byte[]> perform(Errand worker, List<byte[]> parts) {
+    private List<byte[]> perform(ExecutorTask worker, List<byte[]> parts) {
         return spark.parallelize(parts, Math.max(1, parts.size()))
                 .map(worker::perform)
                 .collect();
     }
 
-    private List<byte[]> regroup(int groups, Errand mapper, Errand worker, byte[] request, List<byte[]> parts) {
+    private List<byte[]> regroup(
+            int groups, ExecutorTask mapper, ExecutorTask worker, byte[] request, List<byte[]> parts) {
         return spark.parallelize(parts, parts.size())
                 .flatMapToPair(mapper::map)
                 .partitionBy(new HashPartitioner(groups)) // a small number is its own hash

@@ -52,7 +52,7 @@ class SearchedRunsIT {
         return new Draft(new Seed(3), Duration.ofMillis(5), null, null, faults);
     }
 
-    private Outcome run(DraftedTests tests, Draft draft, boolean kept) throws InterruptedException {
+    private Outcome run(GuidedTestFactory tests, Draft draft, boolean kept) throws InterruptedException {
         dev.faultline.harness.run.Test test = tests.of(draft);
         List<Outcome> outcomes = new Sweep(new SimulationProvider(), results, Clock.system(), 1, outcome -> kept)
                 .run(List.of(test).iterator(), outcome -> {});
@@ -70,10 +70,10 @@ class SearchedRunsIT {
     void a_run_that_a_search_made_up_is_made_again_by_replay_and_its_schedule_lives_as_long() throws Exception {
         TestOptions options = new TestOptions();
         new CommandLine(options).parseArgs(WORDS.toArray(String[]::new));
-        DraftedTests forgotten = new DraftedTests(options, kinds -> Map.of(), results, outcome -> false);
+        GuidedTestFactory forgotten = new GuidedTestFactory(options, kinds -> Map.of(), results, outcome -> false);
         run(forgotten, draft(4000), false);
         assertThat(schedules()).isEmpty();
-        DraftedTests kept = new DraftedTests(options, kinds -> Map.of(), results, outcome -> true);
+        GuidedTestFactory kept = new GuidedTestFactory(options, kinds -> Map.of(), results, outcome -> true);
         Outcome outcome = run(kept, draft(5000), true);
         assertThat(schedules()).hasSize(1).allMatch(name -> outcome.command().contains(name));
         assertThat(outcome.verdict()).as(outcome.sentence()).isEqualTo("invalid");
@@ -89,7 +89,7 @@ class SearchedRunsIT {
         TestOptions options = new TestOptions();
         new CommandLine(options).parseArgs("--system=single-leader", "--faults=kill", "--fault-limit=kill=2");
         Draft three = draft(1000, 2000, 3000);
-        DraftedTests tests = new DraftedTests(options, kinds -> Map.of(), results, outcome -> false);
+        GuidedTestFactory tests = new GuidedTestFactory(options, kinds -> Map.of(), results, outcome -> false);
         assertThat(tests.of(three).plan().faults()).hasSize(2);
     }
 
@@ -97,11 +97,12 @@ class SearchedRunsIT {
     void runs_one_after_another_are_guided_by_the_roles_and_the_logs_of_their_nodes() throws Exception {
         TestOptions options = new TestOptions();
         new CommandLine(options).parseArgs(WORDS.toArray(String[]::new));
-        DraftedTests drafted = new DraftedTests(options, kinds -> Map.of(), results, outcome -> true);
+        GuidedTestFactory drafted = new GuidedTestFactory(options, kinds -> Map.of(), results, outcome -> true);
         GuidedSearch search = new GuidedSearch(options.resolve(new Seed(1)), 2, false, true, drafted);
         StopCondition until = new StopCondition(2, null, StopCondition.NEVER, outcome -> false);
         Console console = new Console(new PrintStream(OutputStream.nullOutputStream()), false);
-        List<Outcome> outcomes = new RunsInTurn(new SimulationProvider(), "sim", results, false, until, search, console)
+        List<Outcome> outcomes = new SequentialRuns(
+                        new SimulationProvider(), "sim", results, false, until, search, console)
                 .execute(search.tests(), ExitCode.VALID, run -> run);
         assertThat(outcomes)
                 .hasSize(2)

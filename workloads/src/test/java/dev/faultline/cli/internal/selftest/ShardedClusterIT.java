@@ -73,9 +73,9 @@ class ShardedClusterIT {
     @MethodSource("correctLines")
     void a_correct_cluster_passes_under_every_seed_and_not_vacuously(TrialLine line) throws InterruptedException {
         int runs = (CORRECT_RUNS - 1) / correctLines().size() + 1;
-        assertThat(sweep(line, runs, TrialCommand::isNotValid))
+        assertThat(sweep(line, runs, SelfTestCommand::isNotValid))
                 .hasSize(runs)
-                .filteredOn(run -> TrialCommand.isNotValid(run) || run.vacuous())
+                .filteredOn(run -> SelfTestCommand.isNotValid(run) || run.vacuous())
                 .isEmpty();
     }
 
@@ -95,7 +95,7 @@ class ShardedClusterIT {
         Clock clock = Clock.system();
         var place = Sweep.onThisMachine(
                 new SimulationProvider(), clock, Runtime.getRuntime().availableProcessors());
-        return new TrialSweeps(results, 1, place, clock, new Console(System.out))
+        return new SelfTestSweeps(results, 1, place, clock, new Console(System.out))
                 .run(line.test(false), runs, line.name(), kept, run -> false);
     }
 

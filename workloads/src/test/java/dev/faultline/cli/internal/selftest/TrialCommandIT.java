@@ -117,10 +117,10 @@ class TrialCommandIT {
     void anInterruptedTrialLeavesWhatAnEarlierOneCameTo() throws Exception {
         Path earlier = Files.writeString(results.resolve("trial.json"), "of an earlier trial");
         Console console = new Console(System.out);
-        TrialSweeps sweeps = new TrialSweeps(
+        SelfTestSweeps sweeps = new SelfTestSweeps(
                 results, 1, Sweep.onThisMachine(new SimulationProvider(), Clock.system(), 1), Clock.system(), console);
         sweeps.stop();
-        assertThat(new TrialCommand().execute(List.of(), results, sweeps)).isEqualTo(ExitCode.INVALID);
+        assertThat(new SelfTestCommand().execute(List.of(), results, sweeps)).isEqualTo(ExitCode.INVALID);
         assertThat(earlier).hasContent("of an earlier trial");
         assertThat(results.resolve("trial.html")).doesNotExist();
     }

@@ -26,7 +26,7 @@ public final class Command implements TakesOperations {
     private final Map<String, String> environment;
     private final SlowStarts starts = new SlowStarts();
     private final ValueKinds kinds = new ValueKinds();
-    private final KeptPrograms kept = new KeptPrograms();
+    private final ReusablePrograms kept = new ReusablePrograms();
     private boolean restarts = true;
 
     /** @param folder the program's working directory */

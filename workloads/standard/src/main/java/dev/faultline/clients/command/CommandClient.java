@@ -16,7 +16,7 @@ final class CommandClient implements ClientProcess {
     private final ValueKinds kinds;
     private final Programs programs;
     private final Duration timeout;
-    private Program program;
+    private ClientProgram program;
     private boolean passedOn;
 
     /** Starts and stops the successive programs of a client. */
@@ -24,17 +24,17 @@ final class CommandClient implements ClientProcess {
         /**
          * @throws IOException if no program is available; this client has then sent it nothing
          */
-        Program start() throws IOException;
+        ClientProgram start() throws IOException;
 
         /** Called when a program has answered its first operation in time. */
         default void cameUp() {}
 
         /** Whether the next client takes over this program, which has just answered {@code info}. */
-        default boolean passOn(Program program) {
+        default boolean passOn(ClientProgram program) {
             return false;
         }
 
-        default void end(Program program) {
+        default void end(ClientProgram program) {
             program.close();
         }
     }

@@ -2,7 +2,7 @@ package dev.faultline.clients.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +28,7 @@ final class ErrorLog {
 
     ErrorLog(InputStream errors, Path file) {
         this.file = file;
-        this.reader = Daemons.create("client's errors", () -> copy(errors));
+        this.reader = DaemonThreads.create("client's errors", () -> copy(errors));
         reader.start();
     }
 
@@ -44,7 +44,7 @@ final class ErrorLog {
     /** Drains the stream even beyond the size limit, because a full pipe would block the program. */
     private void copy(InputStream errors) {
         try (errors;
-                OutputStream kept = Secrets.mask(new Kept())) {
+                OutputStream kept = Secrets.mask(new BoundedStream())) {
             errors.transferTo(kept);
         } catch (IOException e) {
             LOG.debug("could not read all of a client program's error output", e);
@@ -52,7 +52,7 @@ final class ErrorLog {
     }
 
     /** The file and the tail. */
-    private final class Kept extends OutputStream {
+    private final class BoundedStream extends OutputStream {
         @Override
         public void write(int value) {
             write(new byte[] {(byte) value}, 0, 1);

@@ -21,7 +21,7 @@ final class SlowStarts {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
     private final Duration toStart;
-    private final Map<List<Object>, Program> starting = new ConcurrentHashMap<>();
+    private final Map<List<Object>, ClientProgram> starting = new ConcurrentHashMap<>();
 
     /** The shortest timeout within which a program has started and answered. */
     private final AtomicLong quickestNanos = new AtomicLong(Long.MAX_VALUE);
@@ -47,11 +47,11 @@ final class SlowStarts {
         List<Object> client = List.of(log, builder.command());
         return new CommandClient.Programs() {
             @Override
-            public Program start() throws IOException {
+            public ClientProgram start() throws IOException {
                 endOthers(log);
-                Program late = starting.remove(client);
+                ClientProgram late = starting.remove(client);
                 if (late == null) {
-                    return Program.start(builder, log);
+                    return ClientProgram.start(builder, log);
                 }
                 try {
                     late.answer(timeout);
@@ -73,7 +73,7 @@ final class SlowStarts {
             }
 
             @Override
-            public void end(Program program) {
+            public void end(ClientProgram program) {
                 if (program.owesFirstReply() && quickestNanos.get() > timeout.toNanos()) {
                     keep(client, program);
                 } else {
@@ -93,7 +93,7 @@ final class SlowStarts {
         });
     }
 
-    private void keep(List<Object> client, Program program) {
+    private void keep(List<Object> client, ClientProgram program) {
         starting.put(client, program);
         CompletableFuture.delayedExecutor(toStart.toNanos(), TimeUnit.NANOSECONDS)
                 .execute(() -> {

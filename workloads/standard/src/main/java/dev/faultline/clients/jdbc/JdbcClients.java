@@ -60,7 +60,7 @@ public final class JdbcClients implements Registers.Offered, Sets.Offered, Trans
 
     @Override
     public List<Option> storageOptions() {
-        return List.of(Upsert.option(upsertsByDefault), Layout.TABLES, Layout.COLUMNS);
+        return List.of(Upsert.option(upsertsByDefault), TableLayout.TABLES, TableLayout.COLUMNS);
     }
 
     /** Whether a driver on the class path accepts this URL. */
@@ -98,7 +98,7 @@ public final class JdbcClients implements Registers.Offered, Sets.Offered, Trans
     public Transactions transactions(Node node, Options options, Duration timeout) throws SQLException {
         return new JdbcTransactions(
                 connect(node, options, timeout),
-                Layout.of(options),
+                TableLayout.of(options),
                 Upsert.of(options, upsertsByDefault, url.apply(node)));
     }
 
@@ -113,7 +113,7 @@ public final class JdbcClients implements Registers.Offered, Sets.Offered, Trans
         Connection connection = DriverManager.getConnection(server, properties);
         try {
             TransactedConnection.limit(connection, SCHEMA_TIMEOUT);
-            Tables.makeUnlessThere(connection, Layout.of(options));
+            Tables.makeUnlessThere(connection, TableLayout.of(options));
         } catch (SQLException | RuntimeException e) {
             abandon(connection, e);
             throw e;

@@ -1,6 +1,6 @@
 package dev.faultline.clients.jdbc;
 
-import dev.faultline.clients.jdbc.Layout.Cell;
+import dev.faultline.clients.jdbc.TableLayout.Cell;
 import dev.faultline.harness.client.Transactions;
 import dev.faultline.harness.client.UnreadableData;
 import java.sql.Connection;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Rows and lists in tables. A write creates its row if there is none. Without upserts, the primary key rejects one of
  * two transactions that do so at once. A list is a string to which one statement appends an element.
  */
-record JdbcTransactions(TransactedConnection connection, Layout layout, Optional<Upsert> upsert)
+record JdbcTransactions(TransactedConnection connection, TableLayout layout, Optional<Upsert> upsert)
         implements Transactions {
     private static final String BETWEEN = ",";
 
@@ -30,7 +30,7 @@ record JdbcTransactions(TransactedConnection connection, Layout layout, Optional
         return connection.transact(c -> body.in(new Steps(c, layout, upsert)));
     }
 
-    private record Steps(Connection connection, Layout layout, Optional<Upsert> upsert) implements Transaction {
+    private record Steps(Connection connection, TableLayout layout, Optional<Upsert> upsert) implements Transaction {
         /** Takes one statement for each table and column, and so a single one in the plain layout. */
         @Override
         public Map<Long, Long> read(Collection<Long> rows) throws SQLException, UnreadableData {

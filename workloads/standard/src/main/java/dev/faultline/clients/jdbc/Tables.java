@@ -34,7 +34,7 @@ final class Tables {
     }
 
     /** In the order of their creation, so all exist if the last one does. */
-    private static List<Table> all(Layout layout) {
+    private static List<Table> all(TableLayout layout) {
         List<Table> all = new ArrayList<>(List.of(
                 new Table(REGISTERS, "name VARCHAR(64) NOT NULL PRIMARY KEY, val BIGINT NOT NULL"),
                 new Table(ELEMENTS, "element BIGINT NOT NULL PRIMARY KEY")));
@@ -46,7 +46,7 @@ final class Tables {
         return all;
     }
 
-    private static String columns(Layout layout, String name, String type) {
+    private static String columns(TableLayout layout, String name, String type) {
         String definition = " " + type + (layout.columns() == 1 ? " NOT NULL" : "");
         return IntStream.range(0, layout.columns())
                 .mapToObj(i -> layout.column(name, i) + definition)
@@ -54,7 +54,7 @@ final class Tables {
     }
 
     /** Creates the missing tables. The connection must be in auto-commit mode. */
-    static void makeUnlessThere(Connection connection, Layout layout) throws SQLException {
+    static void makeUnlessThere(Connection connection, TableLayout layout) throws SQLException {
         List<Table> all = all(layout);
         if (exists(connection, all.get(all.size() - 1))) {
             return;

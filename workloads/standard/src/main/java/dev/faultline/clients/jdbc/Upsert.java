@@ -45,7 +45,7 @@ enum Upsert {
      * @param updated the expression for the new value of an existing row
      * @param type the SQL type of the column
      */
-    String sql(Layout.Cell cell, String updated, String type) {
+    String sql(TableLayout.Cell cell, String updated, String type) {
         return template.formatted(cell.table(), cell.column(), updated, type);
     }
 }

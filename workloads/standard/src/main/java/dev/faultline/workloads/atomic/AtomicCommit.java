@@ -8,7 +8,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.Settling;
+import dev.faultline.workloads.internal.QuiescenceWait;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -62,6 +62,6 @@ public final class AtomicCommit extends KeyedChanges<AtomicCommits> {
 
     @Override
     public Checker checker(Options options) {
-        return new AtomicCommitChecker(Settling.seconds(options));
+        return new AtomicCommitChecker(QuiescenceWait.seconds(options));
     }
 }

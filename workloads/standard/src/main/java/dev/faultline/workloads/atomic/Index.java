@@ -22,8 +22,8 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.KeyDistribution;
 import dev.faultline.workloads.internal.LostWrites;
-import dev.faultline.workloads.internal.Rows;
-import dev.faultline.workloads.internal.Settling;
+import dev.faultline.workloads.internal.QuiescenceWait;
+import dev.faultline.workloads.internal.RowCodec;
 import dev.faultline.workloads.internal.UntouchedKeys;
 import java.time.Duration;
 import java.util.HashSet;
@@ -60,7 +60,7 @@ public final class Index implements Workload<Transactions>, ExpectsFinalState {
         return List.of(
                 Option.number("keys", "the number of rows", 100, 1),
                 KeyDistribution.OPTION,
-                Settling.option("an index that may lag; with 0, the index must always agree with the table", 0),
+                QuiescenceWait.option("an index that may lag; with 0, the index must always agree with the table", 0),
                 LostWrites.FINAL_READS);
     }
 
@@ -119,7 +119,8 @@ public final class Index implements Workload<Transactions>, ExpectsFinalState {
 
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return Settling.onEachNode(shape, Settling.await(new Operation(COMPARE, ALL_VALUES), Index::agrees, options));
+        return QuiescenceWait.onEachNode(
+                shape, QuiescenceWait.await(new Operation(COMPARE, ALL_VALUES), Index::agrees, options));
     }
 
     /** Whether the result has the same rows twice. A client program may return them in any order. */
@@ -155,11 +156,11 @@ public final class Index implements Workload<Transactions>, ExpectsFinalState {
 
     private static Map<Keyword, Object> compare(Transaction transaction, long from, long to) throws Exception {
         Map<Keyword, Object> result = new LinkedHashMap<>();
-        result.put(INDEX, Rows.pairs(transaction.rowsByValue(from, to)));
+        result.put(INDEX, RowCodec.pairs(transaction.rowsByValue(from, to)));
         List<Row> table = transaction.rowsByKey(0, Integer.MAX_VALUE).stream()
                 .filter(row -> from <= row.value() && row.value() < to)
                 .toList();
-        result.put(TABLE, Rows.pairs(table));
+        result.put(TABLE, RowCodec.pairs(table));
         return result;
     }
 
@@ -188,7 +189,7 @@ public final class Index implements Workload<Transactions>, ExpectsFinalState {
 
     @Override
     public Checker checker(Options options) {
-        return LOST.after(new IndexChecker(Settling.seconds(options)), options);
+        return LOST.after(new IndexChecker(QuiescenceWait.seconds(options)), options);
     }
 
     private static List<LostWrites.Write> writes(dev.faultline.checkers.history.Operation call) {
@@ -203,7 +204,7 @@ public final class Index implements Workload<Transactions>, ExpectsFinalState {
         return call.function().equals(COMPARE)
                         && ALL_VALUES.equals(call.argument())
                         && call.result() instanceof Map<?, ?> sides
-                ? Rows.values(sides.get(sides.containsKey(TABLE) ? TABLE : TABLE.name()), keys)
+                ? RowCodec.values(sides.get(sides.containsKey(TABLE) ? TABLE : TABLE.name()), keys)
                 : Map.of();
     }
 }

@@ -15,7 +15,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.workloads.internal.KeyDistribution;
-import dev.faultline.workloads.internal.Settling;
+import dev.faultline.workloads.internal.QuiescenceWait;
 import dev.faultline.workloads.internal.UniqueWrites;
 import java.util.Collection;
 import java.util.HashSet;
@@ -63,7 +63,7 @@ abstract class KeyedChanges<S extends Service> implements Workload<S>, ExpectsFi
         return List.of(
                 Option.number("keys", "the number of keys, which should lie on different participants", 16, 2),
                 KeyDistribution.OPTION,
-                Settling.option("unfinished transactions or sagas", AtomicCommitChecker.SETTLE_SECONDS));
+                QuiescenceWait.option("unfinished transactions or sagas", AtomicCommitChecker.SETTLE_SECONDS));
     }
 
     @Override
@@ -92,8 +92,10 @@ abstract class KeyedChanges<S extends Service> implements Workload<S>, ExpectsFi
     @Override
     public Generator finalOperations(Shape shape, Options options) {
         Operation read = new Operation(READ, options.number("keys"));
-        return Settling.onEachNode(
-                shape, Settling.await(read, this::isSettled, options).then(Settling.attempt(read, this::isSettled)));
+        return QuiescenceWait.onEachNode(
+                shape,
+                QuiescenceWait.await(read, this::isSettled, options)
+                        .then(QuiescenceWait.attempt(read, this::isSettled)));
     }
 
     /** A client program answers with strings as the names of fields. */

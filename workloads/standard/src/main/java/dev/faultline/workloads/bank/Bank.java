@@ -32,11 +32,11 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.KeyDistribution;
 import dev.faultline.workloads.internal.LostWrites;
-import dev.faultline.workloads.internal.Settling;
+import dev.faultline.workloads.internal.QuiescenceWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -104,7 +104,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
                                 + " the default depends on the system",
                         "no",
                         "yes"),
-                Settling.option("sagas to finish", AtomicCommitChecker.SETTLE_SECONDS));
+                QuiescenceWait.option("sagas to finish", AtomicCommitChecker.SETTLE_SECONDS));
     }
 
     @Override
@@ -164,7 +164,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
     public Optional<Expectation> expectation(Options options) {
         return finalBalances(options).equals(AUTO)
                         && !readsAreFresh(options)
-                        && Behavior.of(options).repeatsFinalReads()
+                        && ReleaseBehavior.of(options).repeatsFinalReads()
                 ? Optional.of(Ledger.opening(Math.toIntExact(options.number("accounts")), balance(options)))
                 : Optional.empty();
     }
@@ -228,13 +228,13 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
         if (!checksSagas(options)) {
             return eachThread(once(READ));
         }
-        Generator read = Settling.attempt(READ, balances -> true);
-        return Settling.onEachNode(
+        Generator read = QuiescenceWait.attempt(READ, balances -> true);
+        return QuiescenceWait.onEachNode(
                 shape,
                 then(
-                        Settling.await(RUNNING, List.of()::equals, options),
+                        QuiescenceWait.await(RUNNING, List.of()::equals, options),
                         read,
-                        Settling.attempt(RUNNING, List.of()::equals),
+                        QuiescenceWait.attempt(RUNNING, List.of()::equals),
                         read));
     }
 

@@ -20,7 +20,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.Numbering;
+import dev.faultline.workloads.internal.FirstNumbers;
 import dev.faultline.workloads.internal.UntouchedKeys;
 import java.time.Duration;
 import java.util.Arrays;
@@ -72,7 +72,7 @@ public final class Cache implements Workload<Caches>, ExpectsFinalState {
     @Override
     public Generator operations(Shape shape, Options options) {
         int keys = keys(options);
-        long first = Numbering.first(options);
+        long first = FirstNumbers.first(options);
         Generator load = mix(
                 weighted(
                         READS_PER_WRITE,
@@ -85,7 +85,7 @@ public final class Cache implements Workload<Caches>, ExpectsFinalState {
     @Override
     public Generator finalOperations(Shape shape, Options options) {
         return eachThread(then(IntStream.range(0, keys(options))
-                .mapToObj(key -> once(on("read", Numbering.first(options) + key, null)))
+                .mapToObj(key -> once(on("read", FirstNumbers.first(options) + key, null)))
                 .toArray(Generator[]::new)));
     }
 

@@ -23,7 +23,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.KeyGroups;
+import dev.faultline.workloads.internal.ClientsPerKey;
 import dev.faultline.workloads.register.Register;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ public final class Counter implements Workload<Counters> {
             return mix(repeat(READ), repeat(ADD));
         }
         Generator all = limit(options.number("ops-per-key"), mix(repeat(READ), repeat(ADD)));
-        return concurrentKeys(KeyGroups.size(this, shape, options), Long::toString, key -> all);
+        return concurrentKeys(ClientsPerKey.size(this, shape, options), Long::toString, key -> all);
     }
 
     /** Every client reads the counters of its group. */
@@ -136,7 +136,7 @@ public final class Counter implements Workload<Counters> {
         if (withinBounds(options)) {
             return eachThread(once(READ));
         }
-        return Register.readKeys(KeyGroups.size(this, shape, options), shape, options);
+        return Register.readKeys(ClientsPerKey.size(this, shape, options), shape, options);
     }
 
     @Override

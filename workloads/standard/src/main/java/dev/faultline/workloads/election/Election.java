@@ -88,14 +88,14 @@ public final class Election implements Workload<ElectionClient> {
     @Override
     public Generator operations(Shape shape, Options options) {
         Duration after = Duration.ofSeconds(options.number("stall-after"));
-        return eachThread(
-                Candidate.of(new Candidate.Stalls(after, session(options).multipliedBy(2))));
+        return eachThread(CandidateGenerator.of(
+                new CandidateGenerator.Stalls(after, session(options).multipliedBy(2))));
     }
 
     /** All clients read the remaining assignments. Then they continue until a leader has assigned tasks. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        Generator candidates = eachThread(Candidate.resumed().delay(FINAL_DELAY));
+        Generator candidates = eachThread(CandidateGenerator.resumed().delay(FINAL_DELAY));
         return phases(
                 eachThread(once(new Operation("read", Succession.FINAL))),
                 new UntilAssigned(candidates).timeLimit(session(options).multipliedBy(FINAL_SESSIONS)));

@@ -87,30 +87,30 @@ final class ElectionClient implements Service {
         elections.close();
     }
 
-    private record Heard(String kind, long subject, long atNanos) {}
+    private record Notification(String kind, long subject, long atNanos) {}
 
     /** The notifications that one candidate received, with their arrival times. */
     private final class Inbox implements LeaderElections.Listener {
-        private final Queue<Heard> events = new ConcurrentLinkedQueue<>();
+        private final Queue<Notification> events = new ConcurrentLinkedQueue<>();
 
         @Override
         public void gone(long candidate) {
-            events.add(new Heard(News.GONE, candidate, nanos.getAsLong()));
+            events.add(new Notification(News.GONE, candidate, nanos.getAsLong()));
         }
 
         @Override
         public void elected(long epoch) {
-            events.add(new Heard(News.ELECTED, epoch, nanos.getAsLong()));
+            events.add(new Notification(News.ELECTED, epoch, nanos.getAsLong()));
         }
 
         @Override
         public void announced(long epoch) {
-            events.add(new Heard(News.ANNOUNCED, epoch, nanos.getAsLong()));
+            events.add(new Notification(News.ANNOUNCED, epoch, nanos.getAsLong()));
         }
 
         List<News> take() {
             List<News> news = new ArrayList<>();
-            for (Heard one = events.poll(); one != null; one = events.poll()) {
+            for (Notification one = events.poll(); one != null; one = events.poll()) {
                 news.add(new News(
                         one.kind(), one.subject(), TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - one.atNanos())));
             }

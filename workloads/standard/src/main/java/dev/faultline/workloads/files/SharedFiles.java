@@ -78,7 +78,7 @@ public final class SharedFiles implements Workload<Directories> {
 
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return Inspections.of(FileTraffic.directories(shape), Math.min(shape.nodes(), shape.clients()));
+        return FinalDirectoryReads.of(FileTraffic.directories(shape), Math.min(shape.nodes(), shape.clients()));
     }
 
     @Override

@@ -7,7 +7,7 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -71,7 +71,7 @@ public final class UniqueWrites implements Expectation {
 
     /** The expectation that makes a run read again while an item is missing; empty if its reads must be fresh. */
     public static Optional<Expectation> expectation(Items items, Options options) {
-        return Behavior.of(options).waitsForLateData()
+        return ReleaseBehavior.of(options).waitsForLateData()
                 ? LostWrites.unlessFresh(new UniqueWrites(items, null, null), options)
                 : Optional.empty();
     }

@@ -9,7 +9,7 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,14 +65,16 @@ public record UntouchedKeys(Predicate<Operation> isWrite, LongFunction<Operation
 
     /** The same load, with writes of untouched keys in between. */
     public Generator addTo(Generator load, Options options) {
-        return Behavior.of(options).writesUntouchedKeys() ? new Writing(this, load, 0, WRITE_EVERY, 0, false) : load;
+        return ReleaseBehavior.of(options).writesUntouchedKeys()
+                ? new Writing(this, load, 0, WRITE_EVERY, 0, false)
+                : load;
     }
 
     /** Extends an expectation by the final reads of untouched keys. */
     public static Optional<Expectation> readWith(
             LongFunction<Operation> read, Optional<Expectation> other, Options options) {
-        return Behavior.of(options).writesUntouchedKeys()
-                ? Optional.of(new Chosen(read, other.orElse(null), List.of(), List.of()))
+        return ReleaseBehavior.of(options).writesUntouchedKeys()
+                ? Optional.of(new KeySample(read, other.orElse(null), List.of(), List.of()))
                 : other;
     }
 
@@ -134,25 +136,25 @@ public record UntouchedKeys(Predicate<Operation> isWrite, LongFunction<Operation
      * @param recent the keys that were acknowledged last, in that order
      * @param keys those that the final reads will cover, ascending
      */
-    private record Chosen(
+    private record KeySample(
             LongFunction<Operation> read, @Nullable Expectation other, List<Stored> recent, List<Long> keys)
             implements Expectation {
         @Override
         public Expectation after(Invocation invocation, Completion completion, long nanos) {
             Expectation rest = other == null ? null : other.after(invocation, completion, nanos);
             if (invocation.thread() == Context.FAULTS) {
-                return new Chosen(read, rest, recent, withKeysAround(invocation.nanos()));
+                return new KeySample(read, rest, recent, withKeysAround(invocation.nanos()));
             }
             Long key = keyOf(invocation.value());
             if (key == null || completion.outcome() != Completion.Outcome.OK) {
-                return new Chosen(read, rest, recent, keys);
+                return new KeySample(read, rest, recent, keys);
             }
             List<Stored> more = new ArrayList<>(recent.subList(recent.size() < RECENT_MAX ? 0 : 1, recent.size()));
             more.add(new Stored(key, nanos));
             List<Long> chosen = more.size() <= FIRST_READ
                     ? more.stream().map(Stored::key).sorted().toList()
                     : keys;
-            return new Chosen(read, rest, more, chosen);
+            return new KeySample(read, rest, more, chosen);
         }
 
         /** A fault takes effect at some time during its step, so both ends of the step count. */

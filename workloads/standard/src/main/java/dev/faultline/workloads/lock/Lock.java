@@ -18,7 +18,7 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,8 +96,10 @@ public final class Lock implements Workload<LockClient> {
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        Holder.Settings settings = new Holder.Settings(lease(options), options.number("stalls"));
-        return concurrentKeys(contenders(shape, options), Long::toString, lock -> eachThread(Holder.of(settings)));
+        LockHolderGenerator.Settings settings =
+                new LockHolderGenerator.Settings(lease(options), options.number("stalls"));
+        return concurrentKeys(
+                contenders(shape, options), Long::toString, lock -> eachThread(LockHolderGenerator.of(settings)));
     }
 
     /** Every client reads the resource of its lock. */
@@ -111,7 +113,7 @@ public final class Lock implements Workload<LockClient> {
 
     /** How many clients share a lock. On a single node they form pairs, since a client cannot compete with itself. */
     private int contenders(Shape shape, Options options) {
-        if (shape.nodes() > 1 || !Behavior.of(options).sharesKeysAmongWriters()) {
+        if (shape.nodes() > 1 || !ReleaseBehavior.of(options).sharesKeysAmongWriters()) {
             return group(shape.nodes());
         }
         return shape.clients() % 2 == 0 ? 2 : shape.clients();

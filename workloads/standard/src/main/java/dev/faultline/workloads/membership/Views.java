@@ -94,7 +94,7 @@ public final class Views implements Workload<Memberships> {
         Generator queries = repeat(MEMBERS);
         Duration interval = Duration.ofMillis(options.number("change-interval"));
         // A removal of unknown outcome may happen later, so only spared nodes are certain to be members at the end.
-        Generator drawn = delay(interval, Administrator.sparing(SPARED, shape.nodes()));
+        Generator drawn = delay(interval, MembershipGenerator.sparing(SPARED, shape.nodes()));
         boolean atOnce = shape.nodes() > SPARED && !"drawn".equals(options.all().get(FIRST_CHANGES.name()));
         Generator administrator = atOnce ? then(leavesAndReturns(shape.nodes()), drawn) : drawn;
         return changes(options) ? roles(role(1, administrator), others(queries)) : queries;

@@ -15,7 +15,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.HasChecks;
-import dev.faultline.workloads.internal.FinalCheck;
+import dev.faultline.workloads.internal.FinalLivenessProbe;
 import java.util.List;
 import java.util.Set;
 
@@ -31,7 +31,7 @@ public final class Probe implements Workload<Service> {
 
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return FinalCheck.of(once(Operation.of(PROBE)), Operation.of(PROBE));
+        return FinalLivenessProbe.of(once(Operation.of(PROBE)), Operation.of(PROBE));
     }
 
     @Override

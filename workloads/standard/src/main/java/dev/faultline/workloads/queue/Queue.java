@@ -25,7 +25,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.KeyGroups;
+import dev.faultline.workloads.internal.ClientsPerKey;
 import dev.faultline.workloads.internal.UniqueWrites;
 import java.time.Duration;
 import java.util.Arrays;
@@ -113,7 +113,9 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
         }
         Generator enqueues = repeat(turn -> new Operation("enqueue", turn.ordinal()));
         return concurrentKeys(
-                KeyGroups.size(this, shape, options), queues(shape, options), queue -> mix(enqueues, repeat(DEQUEUE)));
+                ClientsPerKey.size(this, shape, options),
+                queues(shape, options),
+                queue -> mix(enqueues, repeat(DEQUEUE)));
     }
 
     /** Every client dequeues until it has found its queue empty. */
@@ -123,11 +125,12 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
             return AtLeastOnce.drain(shape);
         }
         Generator drain = Drain.of(untilOk(Objects::isNull, limit(DRAIN_MAX, repeat(DEQUEUE))));
-        return concurrentKeys(KeyGroups.size(this, shape, options), queues(shape, options), queue -> eachThread(drain));
+        return concurrentKeys(
+                ClientsPerKey.size(this, shape, options), queues(shape, options), queue -> eachThread(drain));
     }
 
     private List<String> queues(Shape shape, Options options) {
-        return IntStream.range(0, shape.clients() / KeyGroups.size(this, shape, options))
+        return IntStream.range(0, shape.clients() / ClientsPerKey.size(this, shape, options))
                 .mapToObj(Integer::toString)
                 .toList();
     }

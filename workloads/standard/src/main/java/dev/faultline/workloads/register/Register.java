@@ -31,10 +31,10 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.KeyGroups;
-import dev.faultline.workloads.internal.Numbering;
+import dev.faultline.workloads.internal.ClientsPerKey;
+import dev.faultline.workloads.internal.FirstNumbers;
 import dev.faultline.workloads.internal.UntouchedKeys;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -180,14 +180,16 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        int group = KeyGroups.size(this, shape, options);
+        int group = ClientsPerKey.size(this, shape, options);
         return withUntouchedKeys(
-                group, Behavior.of(options).sharesKeysAmongWriters() ? Math.max(2, group / 2) : shape.nodes(), options);
+                group,
+                ReleaseBehavior.of(options).sharesKeysAmongWriters() ? Math.max(2, group / 2) : shape.nodes(),
+                options);
     }
 
     /** The load that {@link #finalOperations} and {@link #expectation} belong to, with the parameters of {@link #onKeys}. */
     public static Generator withUntouchedKeys(int group, int writers, Options options) {
-        return UntouchedKeys.REGISTERS.addTo(onKeys(group, writers, Numbering.first(options), options), options);
+        return UntouchedKeys.REGISTERS.addTo(onKeys(group, writers, FirstNumbers.first(options), options), options);
     }
 
     /**
@@ -207,7 +209,7 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
                 "write", deletes && turn.dice().below(WRITES_PER_DELETION) == 0 ? null : first + turn.ordinal()));
         Generator all =
                 withCas(options) ? mix(reads, writes, repeat(turn -> compareAndSet(turn, first))) : mix(reads, writes);
-        Generator onKey = Behavior.of(options).sharesKeysAmongWriters()
+        Generator onKey = ReleaseBehavior.of(options).sharesKeysAmongWriters()
                 ? SecondWriter.of(writers, all, reads)
                 : reserve(writers, all, reads);
         return concurrentKeys(
@@ -217,7 +219,7 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
     /** Every client reads the keys of its group. This happens long after the last writes, so all reads must agree. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return readKeys(KeyGroups.size(this, shape, options), Numbering.first(options), shape, options);
+        return readKeys(ClientsPerKey.size(this, shape, options), FirstNumbers.first(options), shape, options);
     }
 
     /**
@@ -349,7 +351,7 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
 
     /** The default checker, for workloads that invoke these other functions as well. */
     public static Checker checkerIgnoring(Set<String> functions) {
-        return needingValues(linearizability().ignoring(functions)).then(Refusals::check);
+        return needingValues(linearizability().ignoring(functions)).then(RefusedCasCheck::check);
     }
 
     private static ExtendedChecker needingValues(Checker checker) {

@@ -24,10 +24,10 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.workloads.internal.FirstNumbers;
 import dev.faultline.workloads.internal.LostWrites;
-import dev.faultline.workloads.internal.Numbering;
 import dev.faultline.workloads.internal.UntouchedKeys;
 import dev.faultline.workloads.register.Register;
 import java.time.Duration;
@@ -88,7 +88,7 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
             return register.replicas(options);
         }
         // The checker rejects any difference, so the comparison only gives the replicas time.
-        return Behavior.of(options).waitsForLateData()
+        return ReleaseBehavior.of(options).waitsForLateData()
                 ? Optional.of(new Replicas(Replicas::keyed, Replicas.Demand.ANY, Replicas.readsEveryNode(options)))
                 : Optional.empty();
     }
@@ -120,7 +120,7 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
     @Override
     public Generator operations(Shape shape, Options options) {
         int keys = Math.toIntExact(options.number(KEYS.name()));
-        long first = Numbering.first(options);
+        long first = FirstNumbers.first(options);
         Generator reads = repeat(turn -> read(first + turn.dice().below(keys)));
         Generator writes = repeat(turn -> on("write", first + turn.dice().below(keys), first + turn.ordinal()));
         return UntouchedKeys.REGISTERS.addTo(mix(reads, reads, writes), options);
@@ -129,7 +129,7 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
     @Override
     public Generator finalOperations(Shape shape, Options options) {
         return eachThread(then(LongStream.range(0, options.number(KEYS.name()))
-                .mapToObj(key -> once(read(Numbering.first(options) + key)))
+                .mapToObj(key -> once(read(FirstNumbers.first(options) + key)))
                 .toArray(Generator[]::new)));
     }
 
@@ -160,7 +160,7 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
 
     @Override
     public Optional<Expectation> expectation(Options options) {
-        return Behavior.of(options).writesUntouchedKeys()
+        return ReleaseBehavior.of(options).writesUntouchedKeys()
                 ? UntouchedKeys.readWith(
                         UntouchedKeys::readRegister,
                         (converges(options) ? ALL : UNTOUCHED).expectation(options),
@@ -187,7 +187,7 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
     public Checker checker(Options options) {
         String level = options.get(CONSISTENCY);
         return level.equals(CONVERGENCE)
-                ? new AfterRecovery(ConvergenceChecker.of(CasRegister.ofNothing())
+                ? new AfterRecoveryChecker(ConvergenceChecker.of(CasRegister.ofNothing())
                         .keyBy(KeyBy.VALUE_TUPLE)
                         .allowingUnread(key -> UntouchedKeys.keyOf(List.of(key)) != null))
                 : ExtendedChecker.needing(

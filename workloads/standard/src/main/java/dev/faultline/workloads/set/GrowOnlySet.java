@@ -31,8 +31,8 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.Numbering;
-import dev.faultline.workloads.internal.Settling;
+import dev.faultline.workloads.internal.FirstNumbers;
+import dev.faultline.workloads.internal.QuiescenceWait;
 import dev.faultline.workloads.internal.UniqueWrites;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +134,7 @@ public final class GrowOnlySet implements Workload<Sets>, ExpectsFinalState, Che
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        long first = Numbering.firstElement(options);
+        long first = FirstNumbers.firstElement(options);
         return repeat(turn -> new Operation("add", first + turn.ordinal()));
     }
 
@@ -150,7 +150,7 @@ public final class GrowOnlySet implements Workload<Sets>, ExpectsFinalState, Che
                 : once(read);
         int readers = shape.clients() > MANY_CLIENTS ? Math.max(FEW_READERS, shape.nodes()) : shape.clients();
         Generator first = readers < shape.clients() ? reserve(readers, eachThread(reads), then()) : eachThread(reads);
-        return new UnlessAnswered(first, Settling.onEachNode(shape, reads), false);
+        return new UnlessAnswered(first, QuiescenceWait.onEachNode(shape, reads), false);
     }
 
     /** Goes on with the fallback if none of the first operations succeeded and one timed out. */

@@ -63,7 +63,7 @@ public final class LongFork extends RowWorkload {
             long first = Math.max(0, written - 1) / GROUP * GROUP;
             int start = dice.below(GROUP);
             var reads = IntStream.range(0, GROUP)
-                    .mapToObj(i -> StepTraffic.reading(first + (start + i) % GROUP))
+                    .mapToObj(i -> TransactionGenerator.reading(first + (start + i) % GROUP))
                     .toList();
             return new Next.Ready(new Operation("read", reads), thread, new Traffic(writers, count + 1, written));
         }
@@ -81,7 +81,9 @@ public final class LongFork extends RowWorkload {
                 done.add(step);
             } else {
                 done.add(Arrays.asList(
-                        StepTraffic.READ, key, transaction.read(List.of(key)).get(key)));
+                        TransactionGenerator.READ,
+                        key,
+                        transaction.read(List.of(key)).get(key)));
             }
         }
         return Completion.ok(done);
@@ -99,7 +101,7 @@ public final class LongFork extends RowWorkload {
 
     @Override
     public Checker checker(Options options) {
-        return new EnoughEvidence(new LongForkChecker(), (history, found) -> lack(history));
+        return new MinimumEvidenceChecker(new LongForkChecker(), (history, found) -> lack(history));
     }
 
     /** A fork takes two reads of one group that each saw only some of its writes. */
@@ -114,7 +116,7 @@ public final class LongFork extends RowWorkload {
                 partialReads.merge(key / GROUP, 1, Integer::sum);
             }
         }
-        return EnoughEvidence.tooFew(
+        return MinimumEvidenceChecker.tooFew(
                 partialReads.values().stream().filter(reads -> reads > 1).count(),
                 "groups of keys that were read twice while partly written");
     }

@@ -21,7 +21,7 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.LostWrites;
 import java.util.Collections;
@@ -55,7 +55,7 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState {
     public Map<String, String> defaults(SystemUnderTest system, Options options) {
         Map<String, String> defaults = new HashMap<>(Replicas.defaults(system, options));
         if (Replicas.Demand.of(system, options) == Replicas.Demand.LINEARIZABLE
-                && Behavior.of(options).requiresRealTimeOrder()) {
+                && ReleaseBehavior.of(options).requiresRealTimeOrder()) {
             defaults.put(ACROSS.name(), "yes");
         }
         return defaults;
@@ -117,7 +117,7 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState {
     @Override
     public Checker checker(Options options) {
         MonotonicChecker checker = new MonotonicChecker();
-        return new EnoughEvidence(
+        return new MinimumEvidenceChecker(
                 new ExtendedChecker(
                         isAcross(options) ? checker.acrossProcesses() : checker,
                         (history, found) -> count(history, found, options),
@@ -177,7 +177,7 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState {
         history.ok(READ).forEach(read -> values.add(read.result()));
         return values.contains(null)
                 ? Optional.of("a read returned null; a client must return 0 if the number was never incremented")
-                : EnoughEvidence.tooFew(values.size(), "different values in reads");
+                : MinimumEvidenceChecker.tooFew(values.size(), "different values in reads");
     }
 
     @Override

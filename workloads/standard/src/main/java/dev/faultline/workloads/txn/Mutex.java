@@ -79,14 +79,15 @@ public final class Mutex extends RowWorkload {
 
     @Override
     public Checker checker(Options options) {
-        return new EnoughEvidence(Linearizability.of(new OwnerMutex()).perKey(), (history, found) -> lack(history));
+        return new MinimumEvidenceChecker(
+                Linearizability.of(new OwnerMutex()).perKey(), (history, found) -> lack(history));
     }
 
     private static Optional<String> lack(History history) {
         long refused = history.operations().stream()
                 .filter(call -> HELD.equals(call.error()))
                 .count();
-        return EnoughEvidence.tooFew(history.ok(RELEASE).size(), "releases")
-                .or(() -> EnoughEvidence.tooFew(refused, "acquires that failed with \"" + HELD + "\""));
+        return MinimumEvidenceChecker.tooFew(history.ok(RELEASE).size(), "releases")
+                .or(() -> MinimumEvidenceChecker.tooFew(refused, "acquires that failed with \"" + HELD + "\""));
     }
 }

@@ -21,7 +21,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.LostWrites;
-import dev.faultline.workloads.internal.Rows;
+import dev.faultline.workloads.internal.RowCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -55,8 +55,8 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState {
 
     private static final int FINAL_ATTEMPTS = 3;
 
-    private static final LostWrites LOST =
-            new LostWrites(call -> StepTraffic.writes(call, INSERT), (read, keys) -> rowsRead(read.result(), keys));
+    private static final LostWrites LOST = new LostWrites(
+            call -> TransactionGenerator.writes(call, INSERT), (read, keys) -> rowsRead(read.result(), keys));
 
     @Override
     public List<Option> options() {
@@ -139,7 +139,7 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState {
                 long to = (Long) bounds.get(1);
                 List<Row> rows =
                         KEYS.equals(step.get(0)) ? transaction.rowsByKey(from, to) : transaction.rowsByValue(from, to);
-                done.add(List.of(step.get(0), bounds, Rows.pairs(rows)));
+                done.add(List.of(step.get(0), bounds, RowCodec.pairs(rows)));
             } else {
                 transaction.write((Long) step.get(1), (Long) step.get(2));
                 done.add(step);
@@ -150,7 +150,7 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState {
 
     @Override
     public List<Long> keys(String function, @Nullable Object argument) {
-        return StepTraffic.keys(argument);
+        return TransactionGenerator.keys(argument);
     }
 
     @Override
@@ -178,7 +178,7 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState {
                     && bounds.get(0) instanceof Long from
                     && bounds.get(1) instanceof Long to
                     && from < to) {
-                rows.putAll(Rows.values(step.get(2), keys.subSet(from, to)));
+                rows.putAll(RowCodec.values(step.get(2), keys.subSet(from, to)));
             }
         }
         return rows;

@@ -21,7 +21,7 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.LostWrites;
 import dev.faultline.workloads.internal.UntouchedKeys;
@@ -75,7 +75,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
                 LEVEL_MEANING,
                 Stream.concat(Stream.of(byDefault), Isolation.names().stream().filter(name -> !name.equals(byDefault)))
                         .toArray(String[]::new));
-        return Stream.concat(Replicas.options(consistency).stream(), StepTraffic.OPTIONS.stream())
+        return Stream.concat(Replicas.options(consistency).stream(), TransactionGenerator.OPTIONS.stream())
                 .toList();
     }
 
@@ -87,7 +87,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
 
     @Override
     public Map<String, List<String>> variations(SystemUnderTest system) {
-        Map<String, List<String>> variations = new LinkedHashMap<>(StepTraffic.VARIATIONS);
+        Map<String, List<String>> variations = new LinkedHashMap<>(TransactionGenerator.VARIATIONS);
         if (system instanceof Transactions.Offered offered) {
             offered.storageOptions().stream()
                     .filter(option -> !option.isText() && !option.allowed().isEmpty())
@@ -107,7 +107,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
 
     @Override
     public void requireConsistent(Options options) {
-        StepTraffic.requireConsistent(options);
+        TransactionGenerator.requireConsistent(options);
     }
 
     @Override
@@ -121,7 +121,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
         boolean promised = Transactions.areSerializable(system, options)
                 && system instanceof Transactions.Offered offered
                 && offered.serializesInRealTime(options)
-                && Behavior.of(options).requiresRealTimeOrder();
+                && ReleaseBehavior.of(options).requiresRealTimeOrder();
         if (promised || isLinearizableProgram(system, options)) {
             defaults.put(CONSISTENCY, Isolation.STRICT_SERIALIZABLE.word());
         }
@@ -133,7 +133,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
         return system instanceof TakesOperations
                 && system.needs().contains(Capability.VIRTUAL_TIME)
                 && Replicas.Demand.of(system, options) == Replicas.Demand.LINEARIZABLE
-                && Behavior.of(options).usesSystemDefaults();
+                && ReleaseBehavior.of(options).usesSystemDefaults();
     }
 
     @Override
@@ -177,8 +177,8 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
 
     @Override
     public final Generator operations(Shape shape, Options options) {
-        Generator load = repeat(new StepTraffic(writing, shape, options)::draw);
-        return overwrites() ? StepTraffic.untouchedKeys(writing).addTo(load, options) : load;
+        Generator load = repeat(new TransactionGenerator(writing, shape, options)::draw);
+        return overwrites() ? TransactionGenerator.untouchedKeys(writing).addTo(load, options) : load;
     }
 
     /** Whether a write replaces the earlier ones, and so can hide their loss. */
@@ -188,7 +188,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
 
     @Override
     public final Generator finalOperations(Shape shape, Options options) {
-        return new StepTraffic(writing, shape, options).finalReads(Replicas.readsEveryNode(options));
+        return new TransactionGenerator(writing, shape, options).finalReads(Replicas.readsEveryNode(options));
     }
 
     @Override
@@ -209,7 +209,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
     private List<?> perform(Transaction transaction, List<?> step) throws Exception {
         long of = (Long) step.get(1);
         if (!writing.equals(step.get(0))) {
-            return Arrays.asList(StepTraffic.READ, of, read(transaction, of));
+            return Arrays.asList(TransactionGenerator.READ, of, read(transaction, of));
         }
         write(transaction, of, (Long) step.get(2));
         return step;
@@ -217,7 +217,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
 
     @Override
     public List<Long> keys(String function, @Nullable Object argument) {
-        return StepTraffic.keys(argument);
+        return TransactionGenerator.keys(argument);
     }
 
     @Override
@@ -231,7 +231,8 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
     }
 
     private LostWrites lostWrites() {
-        return new LostWrites(call -> StepTraffic.writes(call, writing), (read, keys) -> rowsRead(read.result()));
+        return new LostWrites(
+                call -> TransactionGenerator.writes(call, writing), (read, keys) -> rowsRead(read.result()));
     }
 
     @Override
@@ -240,7 +241,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
         String function = WriteNodes.allWrite(options) ? "txn" : "read";
         return overwrites()
                 ? UntouchedKeys.readWith(
-                        key -> new Operation(function, List.of(StepTraffic.reading(key))), written, options)
+                        key -> new Operation(function, List.of(TransactionGenerator.reading(key))), written, options)
                 : written;
     }
 
@@ -249,7 +250,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
         // Transactions that only ever see their own writes satisfy the weaker levels.
         return ExtendedChecker.needing(
                 lostWrites().after(checker(level(options)), options),
-                call -> StepTraffic.seesOthers(call.result()),
+                call -> TransactionGenerator.seesOthers(call.result()),
                 "no read returned what another transaction wrote");
     }
 

@@ -13,7 +13,7 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
-import dev.faultline.workloads.internal.FinalCheck;
+import dev.faultline.workloads.internal.FinalLivenessProbe;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,7 +29,7 @@ public final class UniqueIds extends RowWorkload {
     /** A generator that was reset by the last fault shows it only in the IDs that it issues afterwards. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return FinalCheck.of(eachThread(once(Operation.of(GENERATE))), Operation.of(GENERATE));
+        return FinalLivenessProbe.of(eachThread(once(Operation.of(GENERATE))), Operation.of(GENERATE));
     }
 
     @Override
@@ -49,13 +49,13 @@ public final class UniqueIds extends RowWorkload {
 
     @Override
     public Checker checker(Options options) {
-        return new EnoughEvidence(new UniqueIdsChecker(), (history, found) -> lack(history));
+        return new MinimumEvidenceChecker(new UniqueIdsChecker(), (history, found) -> lack(history));
     }
 
     private static Optional<String> lack(History history) {
         var issued = history.ok(GENERATE);
         return issued.stream().anyMatch(call -> call.result() == null)
                 ? Optional.of("a client answered ok to generate, but returned no ID")
-                : EnoughEvidence.tooFew(issued.size(), "IDs");
+                : MinimumEvidenceChecker.tooFew(issued.size(), "IDs");
     }
 }

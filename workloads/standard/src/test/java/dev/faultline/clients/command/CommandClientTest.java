@@ -188,16 +188,16 @@ class CommandClientTest {
     @ValueSource(strings = {"read -r line; " + OK, "while read -r line; do " + OK + "; echo hello; done"})
     void one_that_ended_or_spoke_unasked_is_replaced_before_anything_is_sent(String script) throws Exception {
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", script);
-        List<Program> started = new ArrayList<>();
+        List<ClientProgram> started = new ArrayList<>();
         CommandClient.Programs programs = () -> {
-            started.add(Program.start(builder, log()));
+            started.add(ClientProgram.start(builder, log()));
             return started.get(started.size() - 1);
         };
         try (ClientProcess client = new CommandClient(programs, PATIENCE)) {
             for (int asked = 1; asked <= 3; asked++) {
                 assertThat(client.invoke(ADD)).isEqualTo(Completion.ok(5L));
                 assertThat(started).hasSize(asked);
-                Program last = started.get(asked - 1);
+                ClientProgram last = started.get(asked - 1);
                 await().until(() -> !last.isListening());
             }
         }

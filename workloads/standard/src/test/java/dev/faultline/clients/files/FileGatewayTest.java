@@ -9,7 +9,7 @@ import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Directories;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -94,7 +94,7 @@ class FileGatewayTest {
         assertThatThrownBy(() -> files.append("d/a", "1\n")).isInstanceOfSatisfying(DefiniteFailure.class, failure -> {
             Operation call = new Operation(
                     ProcessId.client(0), "append", null, null, Outcome.FAIL, 0, 1, 0, 1, "n1", failure.getMessage());
-            assertThat(Reply.to(call, Set.of())).isEqualTo(Reply.ANSWERED);
+            assertThat(ReplyCategory.to(call, Set.of())).isEqualTo(ReplyCategory.ANSWERED);
         });
     }
 }

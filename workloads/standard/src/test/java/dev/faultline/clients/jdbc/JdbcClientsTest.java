@@ -129,7 +129,7 @@ class JdbcClientsTest {
             assertThat(transactions.<String>transact(t -> "" + t.list(0) + t.list(1) + t.list(2) + t.list(3)))
                     .isEqualTo("[0, 1][1, 2][2][]");
         }
-        String first = new Layout(tables, columns).table(Tables.LISTS, 0);
+        String first = new TableLayout(tables, columns).table(Tables.LISTS, 0);
         assertThat(Statements.select(keepsItThere, "SELECT id FROM " + first, row -> row.getLong(1)))
                 .as("the rows of the first table")
                 .hasSize(tables * columns == 1 ? 4 : tables == 3 ? 1 : 2);
@@ -167,7 +167,7 @@ class JdbcClientsTest {
                         return h2.execute(sql);
                     });
                 }),
-                Layout.PLAIN);
+                TableLayout.PLAIN);
 
         registers_are_read_written_compared_and_set();
         transactions_change_all_or_nothing();

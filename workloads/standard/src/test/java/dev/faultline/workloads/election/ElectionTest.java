@@ -55,7 +55,7 @@ class ElectionTest {
 
     @Test
     void only_the_tasks_of_who_is_gone_move_and_a_newcomer_gets_its_share() {
-        Reign reign = new Reign(1, 0, List.of(1L, 2L, 3L), List.of());
+        LeaderState reign = new LeaderState(1, 0, List.of(1L, 2L, 3L), List.of());
         reign = reign.after(reign.plan(0));
         assertThat(reign.workers()).containsExactly(1L, 2L, 3L, 1L, 2L, 3L, 1L, 2L);
         assertThat(reign.among(List.of(2L, 3L)).plan(1).workers()).containsExactly(3L, 2L, 3L, 2L, 2L, 3L, 3L, 2L);

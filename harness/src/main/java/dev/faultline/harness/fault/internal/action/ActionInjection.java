@@ -5,9 +5,9 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.fault.internal.action.Execution.Attempt;
-import dev.faultline.harness.fault.internal.action.Execution.Outcome;
-import dev.faultline.harness.fault.internal.action.Execution.State;
+import dev.faultline.harness.fault.internal.action.ActionExecution.Attempt;
+import dev.faultline.harness.fault.internal.action.ActionExecution.Outcome;
+import dev.faultline.harness.fault.internal.action.ActionExecution.State;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.store.FaultsRecord.Proof;
@@ -37,7 +37,7 @@ final class ActionInjection implements Injection {
     private final Field field;
     private final ActionKind kind;
     private final Action action;
-    private final List<Execution> executions;
+    private final List<ActionExecution> executions;
     private final Map<String, Outcome> outcomes = new TreeMap<>();
     private final Set<String> healed = ConcurrentHashMap.newKeySet();
 
@@ -55,19 +55,20 @@ final class ActionInjection implements Injection {
         this.executions = field.cluster()
                 .map(
                         List.copyOf(targets),
-                        name -> new Execution(field, action, field.cluster().node(name)));
+                        name -> new ActionExecution(
+                                field, action, field.cluster().node(name)));
         this.began = field.clock().nanos();
-        executions.forEach(Execution::start);
+        executions.forEach(ActionExecution::start);
     }
 
     boolean isRunning() {
-        return executions.stream().anyMatch(Execution::isRunning);
+        return executions.stream().anyMatch(ActionExecution::isRunning);
     }
 
     @Override
     public void hurry() {
         hurried = true;
-        executions.forEach(Execution::abandon);
+        executions.forEach(ActionExecution::abandon);
     }
 
     /**
@@ -80,7 +81,7 @@ final class ActionInjection implements Injection {
         // The last attempt of the command may begin just before its timeout, and the proof comes after it.
         long deadline =
                 field.clock().nanos() + (brief ? GRACE : action.timeout().multipliedBy(3)).toNanos();
-        executions.forEach(Execution::endHold);
+        executions.forEach(ActionExecution::endHold);
         List<Outcome> reached = field.cluster().map(executions, one -> confirmed(one, one.finish(deadline)));
         for (int i = 0; i < reached.size(); i++) {
             outcomes.put(executions.get(i).node().name(), reached.get(i));
@@ -89,7 +90,7 @@ final class ActionInjection implements Injection {
     }
 
     /** An effect that should last must still be there at the end of the hold. */
-    private Outcome confirmed(Execution execution, Outcome outcome) {
+    private Outcome confirmed(ActionExecution execution, Outcome outcome) {
         if (outcome.state() != State.SUCCEEDED
                 || !kind.lasts()
                 || action.proof().isEmpty()) {
@@ -107,7 +108,8 @@ final class ActionInjection implements Injection {
         action.heal().ifPresent(step -> field.cluster().each(executions, execution -> heal(execution, step)));
         if (action.stopsNode()) {
             new Revival(field)
-                    .startWhereNoneRuns(executions.stream().map(Execution::node).toList());
+                    .startWhereNoneRuns(
+                            executions.stream().map(ActionExecution::node).toList());
         }
         if (action.heal().isPresent()) {
             action.proof().ifPresent(proof -> field.cluster().each(executions, one -> checkUndone(one, proof)));
@@ -115,14 +117,14 @@ final class ActionInjection implements Injection {
     }
 
     /** A proof that also succeeds without the action shows nothing, and a heal that leaves the effect heals nothing. */
-    private void checkUndone(Execution execution, Action.Step proof) {
+    private void checkUndone(ActionExecution execution, Action.Step proof) {
         if (execution.keepsSucceeding(proof, () -> !hurried)) {
             unchanged.add(execution.node().name());
         }
     }
 
     /** A heal may have to come before the restart, or need the container that only the restart brings back. */
-    private void heal(Execution execution, Action.Step step) {
+    private void heal(ActionExecution execution, Action.Step step) {
         Node node = execution.node();
         if (healed.contains(node.name())) {
             return;

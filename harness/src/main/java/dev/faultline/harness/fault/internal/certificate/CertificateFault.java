@@ -36,7 +36,7 @@ record CertificateFault(boolean expires, SortedSet<String> targets, Set<String> 
 
     @Override
     public Duration before() {
-        return expires ? Expiry.LIFETIME : Duration.ZERO;
+        return expires ? ExpiryInjection.LIFETIME : Duration.ZERO;
     }
 
     /** No client or peer accepts a node whose certificate has expired. A rotation excuses nothing. */
@@ -59,6 +59,6 @@ record CertificateFault(boolean expires, SortedSet<String> targets, Set<String> 
 
     @Override
     public Injection inject(Field field) {
-        return expires ? new Expiry(field, targets) : new Rotation(field, targets);
+        return expires ? new ExpiryInjection(field, targets) : new RotationInjection(field, targets);
     }
 }

@@ -88,7 +88,7 @@ public final class CertificateKind implements FaultKind {
 
     @Override
     public Duration lead() {
-        return expires ? Expiry.LIFETIME : Duration.ZERO;
+        return expires ? ExpiryInjection.LIFETIME : Duration.ZERO;
     }
 
     @Override

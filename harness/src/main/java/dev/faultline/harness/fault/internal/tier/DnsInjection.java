@@ -15,11 +15,11 @@ final class DnsInjection implements Injection {
     private final Field field;
     private final DnsFault fault;
     private final List<Node> callers;
-    private final List<Resolver.Lookup> before;
-    private final List<Resolver.Lookup> first;
+    private final List<NodeDnsResolver.Lookup> before;
+    private final List<NodeDnsResolver.Lookup> first;
     private final long from;
     private final Duration measuredFor;
-    private List<Resolver.Lookup> last = List.of();
+    private List<NodeDnsResolver.Lookup> last = List.of();
     private long to;
 
     DnsInjection(Field field, DnsFault fault) {
@@ -27,7 +27,7 @@ final class DnsInjection implements Injection {
         this.fault = fault;
         this.callers = fault.targets().stream().map(field.cluster()::node).toList();
         this.before = lookUp();
-        field.cluster().each(callers, node -> new Resolver(field, node).start(rules(node)));
+        field.cluster().each(callers, node -> new NodeDnsResolver(field, node).start(rules(node)));
         this.from = field.clock().nanos();
         this.first = lookUp();
         this.measuredFor = Duration.ofNanos(field.clock().nanos() - from);
@@ -40,20 +40,20 @@ final class DnsInjection implements Injection {
         return fault.links().stream()
                 .filter(link -> link.from().equals(caller.name()))
                 .flatMap(link -> Stream.concat(
-                        Resolver.namesOf(field.system(), link.to()).stream(),
+                        NodeDnsResolver.namesOf(field.system(), link.to()).stream(),
                         Stream.of(field.system().hostSettings(link.to()).hostname())))
                 .filter(name -> !name.isEmpty())
                 .distinct()
-                .map(name -> Resolver.rule(name, action))
+                .map(name -> NodeDnsResolver.rule(name, action))
                 .collect(Collectors.joining());
     }
 
-    private List<Resolver.Lookup> lookUp() {
+    private List<NodeDnsResolver.Lookup> lookUp() {
         return field.cluster()
                 .map(
                         List.copyOf(fault.links()),
-                        link -> new Resolver(field, field.cluster().node(link.from()))
-                                .lookUp(Resolver.namesOf(field.system(), link.to())
+                        link -> new NodeDnsResolver(field, field.cluster().node(link.from()))
+                                .lookUp(NodeDnsResolver.namesOf(field.system(), link.to())
                                         .get(0)));
     }
 
@@ -70,16 +70,16 @@ final class DnsInjection implements Injection {
 
     @Override
     public void heal() {
-        field.cluster().each(callers, node -> new Resolver(field, node).stop());
+        field.cluster().each(callers, node -> new NodeDnsResolver(field, node).stop());
     }
 
-    private boolean isAffected(Resolver.Lookup lookup) {
+    private boolean isAffected(NodeDnsResolver.Lookup lookup) {
         return fault.latencyMillis() == 0
                 ? lookup.addresses().isEmpty()
                 : !lookup.addresses().isEmpty() && lookup.millis() >= fault.latencyMillis();
     }
 
-    private long healthy(List<Resolver.Lookup> lookups) {
+    private long healthy(List<NodeDnsResolver.Lookup> lookups) {
         return lookups.stream()
                 .filter(lookup -> !lookup.addresses().isEmpty() && !isAffected(lookup))
                 .count();

@@ -52,7 +52,7 @@ final class DnsKind extends TierKind {
     @Override
     public Fault draw(String shape, Site site, Dice dice) {
         // No node looks up an entry's name, so there the entry's own lookups are hit.
-        Calls calls = callsAt(site, false);
+        TargetedRequests calls = callsAt(site, false);
         return draw(shape, calls.ofClients() ? Links.oneWay(site.targets(), site.nodes()) : calls.links(), dice);
     }
 
@@ -89,7 +89,7 @@ final class DnsKind extends TierKind {
 
     @Override
     public List<String> restore(Field field) {
-        field.cluster().each(field.cluster().nodes(), node -> new Resolver(field, node).stop());
+        field.cluster().each(field.cluster().nodes(), node -> new NodeDnsResolver(field, node).stop());
         return List.of();
     }
 }

@@ -16,7 +16,8 @@ import java.util.SortedSet;
  * @param status 0 for a delay
  * @param latencyMillis 0 for a status
  */
-record HttpFault(Calls calls, Selection selection, String pathPrefix, int status, int latencyMillis) implements Fault {
+record HttpFault(TargetedRequests calls, RequestSelection selection, String pathPrefix, int status, int latencyMillis)
+        implements Fault {
     @Override
     public String kind() {
         return HttpKind.NAME;

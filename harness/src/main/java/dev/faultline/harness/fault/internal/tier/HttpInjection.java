@@ -18,7 +18,7 @@ final class HttpInjection implements Injection {
     private final Field field;
     private final HttpFault fault;
     private final List<Link> links;
-    private final Map<Link, Tally> tallies = new TreeMap<>();
+    private final Map<Link, LinkRequestCounts> tallies = new TreeMap<>();
     private final long from;
     private long to;
     private volatile boolean hurry;
@@ -32,7 +32,8 @@ final class HttpInjection implements Injection {
     }
 
     private HttpProxy proxy(Link link) {
-        return new HttpProxy(field.cluster().node(link.from().equals(Calls.CLIENTS) ? link.to() : link.from()));
+        return new HttpProxy(
+                field.cluster().node(link.from().equals(TargetedRequests.CLIENTS) ? link.to() : link.from()));
     }
 
     @Override
@@ -54,7 +55,7 @@ final class HttpInjection implements Injection {
     public Evidence evidence() {
         Await.until(
                 field.clock(), Duration.ofMillis(fault.latencyMillis() + 500L), POLL, () -> countAllDone() || hurry);
-        Tally sum = Tally.sum(tallies.values());
+        LinkRequestCounts sum = LinkRequestCounts.sum(tallies.values());
         String effect = fault.status() > 0
                 ? "were answered with status " + fault.status() + " and did not reach the server"
                 : "were held for at least " + fault.latencyMillis() + " ms";
@@ -67,18 +68,19 @@ final class HttpInjection implements Injection {
                                 fault.forPath(),
                                 sum.affected(),
                                 effect,
-                                Tally.idle(tallies));
+                                LinkRequestCounts.idle(tallies));
         return new Evidence(
-                Tally.prove(tallies.values(), fault.selection()),
+                LinkRequestCounts.prove(tallies.values(), fault.selection()),
                 from,
                 to,
                 "counts of the system's HTTP requests in the proxy, and the time for which each was held",
                 summary,
-                Tally.measurements(tallies));
+                LinkRequestCounts.measurements(tallies));
     }
 
     private boolean countAllDone() {
-        List<Tally> counted = field.cluster().map(links, link -> proxy(link).tally(link));
+        List<LinkRequestCounts> counted =
+                field.cluster().map(links, link -> proxy(link).tally(link));
         IntStream.range(0, links.size()).forEach(i -> tallies.put(links.get(i), counted.get(i)));
         return counted.stream().allMatch(tally -> tally.affected() >= tally.selected());
     }

@@ -63,12 +63,13 @@ final class HttpKind extends TierKind {
         List<SortedSet<Link>> fromEntry = calls().stream()
                 .filter(links -> links.stream().map(Link::from).anyMatch(topology.entry()::contains))
                 .toList();
-        Calls calls = shape.endsWith(CLIENT) ? drawClients(targets, nodes) : drawLinks(fromEntry, targets, nodes, dice);
+        TargetedRequests calls =
+                shape.endsWith(CLIENT) ? drawClients(targets, nodes) : drawLinks(fromEntry, targets, nodes, dice);
         return draw(shape, calls, dice);
     }
 
-    private static Fault draw(String shape, Calls calls, Dice dice) {
-        Selection selection = Selection.draw(dice);
+    private static Fault draw(String shape, TargetedRequests calls, Dice dice) {
+        RequestSelection selection = RequestSelection.draw(dice);
         return shape.startsWith("status")
                 ? new HttpFault(calls, selection, "/", dice.oneOf(List.of(500, 502, 503, 504, 429)), 0)
                 : new HttpFault(calls, selection, "/", 0, dice.oneOf(List.of(200, 500, 1000, 2000)));
@@ -85,7 +86,7 @@ final class HttpKind extends TierKind {
     }
 
     private Fault read(Fields f) {
-        Calls calls = Calls.read(f, f.word("shape").endsWith(CLIENT), topology);
+        TargetedRequests calls = TargetedRequests.read(f, f.word("shape").endsWith(CLIENT), topology);
         for (Link link : calls.links()) {
             if (!HttpProxy.carries(link, topology)) {
                 throw f.wrong(
@@ -100,9 +101,9 @@ final class HttpKind extends TierKind {
                     "pathPrefix", "must be a / followed by at most 200 letters, digits and _ . / ~ % : @ + = , -");
         }
         return f.word("shape").startsWith("status")
-                ? new HttpFault(calls, Selection.read(f), path, (int) f.whole("status", 400, 599), 0)
-                : new HttpFault(
-                        calls, Selection.read(f), path, 0, (int) f.whole("latencyMillis", 1, LATENCY_MILLIS_MAX));
+                ? new HttpFault(calls, RequestSelection.read(f), path, (int) f.whole("status", 400, 599), 0)
+                : new HttpFault(calls, RequestSelection.read(f), path, 0, (int)
+                        f.whole("latencyMillis", 1, LATENCY_MILLIS_MAX));
     }
 
     @Override

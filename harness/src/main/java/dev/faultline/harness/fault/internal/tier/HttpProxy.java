@@ -81,7 +81,7 @@ record HttpProxy(Node node) {
                 new StringBuilder(GLOBAL.formatted(ProxiedNetwork.PROXY_USER, FOLDER + SCRIPT, CONTROL_PORT));
         for (int i = 0; i < routes.size(); i++) {
             ProxyRoutes.Route route = routes.get(i);
-            String peer = Objects.requireNonNullElse(route.peer(), Calls.CLIENTS);
+            String peer = Objects.requireNonNullElse(route.peer(), TargetedRequests.CLIENTS);
             config.append(ROUTE.formatted(i, endpoint(i), route.address() + ":" + route.port(), peer));
         }
         node.shell().upload(Resources.bytes(HttpProxy.class, SCRIPT), FOLDER + SCRIPT, 0644);
@@ -97,7 +97,7 @@ record HttpProxy(Node node) {
     }
 
     void start(Link link, HttpFault fault) {
-        Selection selection = fault.selection();
+        RequestSelection selection = fault.selection();
         send("start %s %d %d %d %d %s"
                 .formatted(
                         key(link),
@@ -129,13 +129,13 @@ record HttpProxy(Node node) {
     }
 
     /** The counts of the link's latest fault. */
-    Tally tally(Link link) {
+    LinkRequestCounts tally(Link link) {
         String[] counts = send("count " + key(link)).split(" ", -1);
-        return new Tally(Long.parseLong(counts[1]), Long.parseLong(counts[2]), Long.parseLong(counts[3]));
+        return new LinkRequestCounts(Long.parseLong(counts[1]), Long.parseLong(counts[2]), Long.parseLong(counts[3]));
     }
 
     private static String key(Link link) {
-        return link.from().equals(Calls.CLIENTS) ? Calls.CLIENTS : link.to();
+        return link.from().equals(TargetedRequests.CLIENTS) ? TargetedRequests.CLIENTS : link.to();
     }
 
     private String send(String command) {

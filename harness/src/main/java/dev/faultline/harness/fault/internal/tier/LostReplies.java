@@ -10,15 +10,15 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /** Requests arrive and are executed, but their callers get a connection reset in place of the reply. */
-record LostReplies(Calls calls, Selection selection) implements Fault {
+record LostReplies(TargetedRequests calls, RequestSelection selection) implements Fault {
     @Override
     public String kind() {
-        return ReplyKind.NAME;
+        return LostRepliesKind.NAME;
     }
 
     @Override
     public String shape() {
-        return calls.ofClients() ? ReplyKind.CLIENT : ReplyKind.LINK;
+        return calls.ofClients() ? LostRepliesKind.CLIENT : LostRepliesKind.LINK;
     }
 
     @Override

@@ -59,12 +59,12 @@ final class LostRepliesInjection implements Injection {
 
     private final Field field;
     private final List<Link> links;
-    private final Selection selection;
-    private final Map<Link, Tally> tallies = new TreeMap<>();
+    private final RequestSelection selection;
+    private final Map<Link, LinkRequestCounts> tallies = new TreeMap<>();
     private final long from;
     private long to;
 
-    LostRepliesInjection(Field field, Calls calls, Selection selection) {
+    LostRepliesInjection(Field field, TargetedRequests calls, RequestSelection selection) {
         this.field = field;
         this.links = calls.each();
         this.selection = selection;
@@ -85,7 +85,7 @@ final class LostRepliesInjection implements Injection {
 
     /** The link's connections, without those of Faultline's own probes. */
     private String match(Link link) {
-        if (link.from().equals(Calls.CLIENTS)) {
+        if (link.from().equals(TargetedRequests.CLIENTS)) {
             return "ct reply proto-src "
                     + TierFaults.clientRoute(field, link.to()).listen();
         }
@@ -94,10 +94,10 @@ final class LostRepliesInjection implements Injection {
 
     /** A link that loses all replies also loses those to health checks. */
     private String withoutHealthChecks(Link link) {
-        if (link.from().equals(Calls.CLIENTS) || selection.isAll()) {
+        if (link.from().equals(TargetedRequests.CLIENTS) || selection.isAll()) {
             return "";
         }
-        List<Integer> sizes = HealthChecks.sizes(field.cluster().node(link.from()), server(link));
+        List<Integer> sizes = HealthCheckDetector.sizes(field.cluster().node(link.from()), server(link));
         return sizes.isEmpty() ? "" : "ip length != " + set(sizes);
     }
 
@@ -127,9 +127,9 @@ final class LostRepliesInjection implements Injection {
     }
 
     private boolean countAllConfirmed() {
-        List<Tally> counted = field.cluster().map(links, link -> {
+        List<LinkRequestCounts> counted = field.cluster().map(links, link -> {
             Map<String, Long> counters = Nftables.counters(server(link), table(link));
-            return new Tally(
+            return new LinkRequestCounts(
                     counters.getOrDefault("seen", 0L),
                     counters.getOrDefault("selected", 0L),
                     counters.getOrDefault("affected", 0L));
@@ -140,17 +140,17 @@ final class LostRepliesInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        Tally sum = Tally.sum(tallies.values());
+        LinkRequestCounts sum = LinkRequestCounts.sum(tallies.values());
         String summary = sum.seen() == 0
                 ? "no request was answered while the fault was active, so no reply was lost"
                 : "%d of %d replies were replaced by a reset, and for %d of them the caller confirmed that its connection was gone%s"
-                        .formatted(sum.selected(), sum.seen(), sum.affected(), Tally.idle(tallies));
+                        .formatted(sum.selected(), sum.seen(), sum.affected(), LinkRequestCounts.idle(tallies));
         return new Evidence(
-                Tally.prove(tallies.values(), selection),
+                LinkRequestCounts.prove(tallies.values(), selection),
                 from,
                 to,
                 "counts of the system's replies, and of the resets with which callers answered their retransmission",
                 summary,
-                Tally.measurements(tallies));
+                LinkRequestCounts.measurements(tallies));
     }
 }

@@ -107,7 +107,7 @@ final class ScaleKind extends TierKind {
     @Override
     public List<String> restore(Field field) {
         Cluster cluster = field.cluster();
-        cluster.each(cluster.nodes(), node -> new Resolver(field, node).stop());
+        cluster.each(cluster.nodes(), node -> new NodeDnsResolver(field, node).stop());
         cluster.spares().stream()
                 .filter(cluster.nodes()::contains)
                 .forEach(spare -> ScalingInjection.dismiss(field, spare));

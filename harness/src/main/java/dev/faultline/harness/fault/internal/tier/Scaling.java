@@ -19,9 +19,9 @@ import java.util.TreeSet;
 record Scaling(String node, boolean out) implements Fault {
     /** Those of these nodes that run the same service as the node. */
     static List<String> replicasOf(String node, List<String> nodes, SystemUnderTest system) {
-        String service = Resolver.namesOf(system, node).get(0);
+        String service = NodeDnsResolver.namesOf(system, node).get(0);
         return nodes.stream()
-                .filter(other -> Resolver.namesOf(system, other).get(0).equals(service))
+                .filter(other -> NodeDnsResolver.namesOf(system, other).get(0).equals(service))
                 .toList();
     }
 

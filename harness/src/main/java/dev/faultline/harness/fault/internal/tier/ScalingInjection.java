@@ -2,7 +2,7 @@ package dev.faultline.harness.fault.internal.tier;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.internal.NumberedSpares;
+import dev.faultline.harness.cluster.internal.AddsNumberedSpares;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
@@ -40,7 +40,7 @@ final class ScalingInjection implements Injection {
         Cluster cluster = field.cluster();
         this.field = field;
         this.fault = fault;
-        this.service = Resolver.namesOf(field.system(), fault.node()).get(0);
+        this.service = NodeDnsResolver.namesOf(field.system(), fault.node()).get(0);
         this.port = TierFaults.clientPort(field, fault.node());
         this.replicas = Scaling.replicasOf(fault.node(), cluster.names(), field.system()).stream()
                 .map(cluster::node)
@@ -51,7 +51,7 @@ final class ScalingInjection implements Injection {
         if (fault.out()) {
             // A Compose system assigns its services to node numbers in rotation.
             int number = Integer.parseInt(replicas.get(0).name().substring(1)) + callers.size();
-            this.changed = ((NumberedSpares) cluster).addNode(number);
+            this.changed = ((AddsNumberedSpares) cluster).addNode(number);
             field.system().start(changed, cluster, field.options(), true);
             new Revival(field).awaitAnswers(List.of(changed.name()));
             current.add(changed.address());
@@ -60,8 +60,9 @@ final class ScalingInjection implements Injection {
             current.remove(changed.address());
         }
         String answer = current.stream().collect(Collectors.joining("\", \"", "SpoofAction({\"", "\"}, {ttl=1})"));
-        String rules = Resolver.rule(service, answer) + Resolver.rule(service, "RCodeAction(DNSRCode.NOERROR)");
-        cluster.each(callers, node -> new Resolver(field, node).start(rules));
+        String rules =
+                NodeDnsResolver.rule(service, answer) + NodeDnsResolver.rule(service, "RCodeAction(DNSRCode.NOERROR)");
+        cluster.each(callers, node -> new NodeDnsResolver(field, node).start(rules));
         this.killed = !fault.out() && !shutDown(field, changed);
         this.from = field.clock().nanos();
     }
@@ -100,7 +101,7 @@ final class ScalingInjection implements Injection {
     private boolean isState(Set<String> addresses, boolean serving) {
         return port.stream().allMatch(number -> accepts(number) == serving)
                 && field.system().process(changed).isPresent() == serving
-                && field.cluster().map(observers(), node -> new Resolver(field, node).lookUp(service)).stream()
+                && field.cluster().map(observers(), node -> new NodeDnsResolver(field, node).lookUp(service)).stream()
                         .allMatch(lookup -> lookup.addresses().equals(addresses));
     }
 
@@ -122,7 +123,7 @@ final class ScalingInjection implements Injection {
         if (!fault.out()) {
             new Revival(field).startWhereNoneRuns(List.of(changed));
         }
-        field.cluster().each(callers, node -> new Resolver(field, node).stop());
+        field.cluster().each(callers, node -> new NodeDnsResolver(field, node).stop());
         if (fault.out()) {
             dismiss(field, changed);
         }

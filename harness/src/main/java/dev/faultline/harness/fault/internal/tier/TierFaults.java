@@ -40,7 +40,7 @@ public final class TierFaults {
 
     private static List<FaultKind> kinds(Topology topology, List<String> replicas) {
         return List.of(
-                new ReplyKind(topology),
+                new LostRepliesKind(topology),
                 new HttpKind(topology),
                 new DnsKind(topology),
                 new ScaleKind(topology, replicas));
@@ -108,9 +108,9 @@ public final class TierFaults {
 
     /** Learns to recognize health checks if the plan has faults that count requests on links. No client may run yet. */
     public static void learnHealthChecks(Field field, FaultPlan plan) {
-        if (Stream.of(HttpKind.NAME, ReplyKind.NAME)
+        if (Stream.of(HttpKind.NAME, LostRepliesKind.NAME)
                 .anyMatch(kind -> hitsClients(field, plan, kind).contains(false))) {
-            HealthChecks.learn(field);
+            HealthCheckDetector.learn(field);
         }
     }
 
@@ -124,7 +124,7 @@ public final class TierFaults {
                 .map(entry -> entry instanceof Planned drawn
                         ? drawn.resolve(field.cluster().names(), null)
                         : ((Scheduled) entry).fault())
-                .map(fault -> fault.shape().endsWith(ReplyKind.CLIENT))
+                .map(fault -> fault.shape().endsWith(LostRepliesKind.CLIENT))
                 .collect(Collectors.toSet());
     }
 

@@ -37,11 +37,13 @@ abstract class TierKind implements FaultKind {
     }
 
     /** The requests that reach a named target. Traffic inside its group is left alone if another group calls it. */
-    Calls callsAt(Site site, boolean clientShape) {
+    TargetedRequests callsAt(Site site, boolean clientShape) {
         Set<Link> links = site.linksUnless(clientShape);
         List<Link> declared =
                 calls().stream().flatMap(Set::stream).filter(links::contains).toList();
-        return links.isEmpty() ? Calls.ofClients(site.targets()) : Calls.on(declared.isEmpty() ? links : declared);
+        return links.isEmpty()
+                ? TargetedRequests.ofClients(site.targets())
+                : TargetedRequests.on(declared.isEmpty() ? links : declared);
     }
 
     /** For each group and each group that it calls, the links between them. */
@@ -55,18 +57,18 @@ abstract class TierKind implements FaultKind {
     }
 
     /** The requests of clients to those targets that are entry nodes, or else to the whole entry. */
-    Calls drawClients(Set<String> targets, List<String> nodes) {
+    TargetedRequests drawClients(Set<String> targets, List<String> nodes) {
         List<String> entry = topology.entryAmong(nodes);
         List<String> hit = entry.stream().filter(targets::contains).toList();
-        return Calls.ofClients(hit.isEmpty() ? entry : hit);
+        return TargetedRequests.ofClients(hit.isEmpty() ? entry : hit);
     }
 
     /** One of these sets of links, if possible one that leads to a target; without any, all links to the targets. */
-    static Calls drawLinks(List<SortedSet<Link>> calls, Set<String> targets, List<String> nodes, Dice dice) {
+    static TargetedRequests drawLinks(List<SortedSet<Link>> calls, Set<String> targets, List<String> nodes, Dice dice) {
         List<SortedSet<Link>> toTargets = calls.stream()
                 .filter(links -> links.stream().map(Link::to).anyMatch(targets::contains))
                 .toList();
-        return Calls.on(
+        return TargetedRequests.on(
                 calls.isEmpty() ? Links.oneWay(nodes, targets) : dice.oneOf(toTargets.isEmpty() ? calls : toTargets));
     }
 }

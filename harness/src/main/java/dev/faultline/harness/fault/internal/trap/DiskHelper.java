@@ -29,9 +29,9 @@ public record DiskHelper(Shell shell) {
     }
 
     /** Discards unsynced data, except for what this shape of a power failure keeps. The system must have been killed. */
-    public Loss cutPower(String shape, int seed) {
+    public LostData cutPower(String shape, int seed) {
         boolean keeps = shape.equals("torn") || shape.equals("reorder");
-        return Loss.parse(keeps ? command("lose", shape, Integer.toString(seed)) : command("lose"));
+        return LostData.parse(keeps ? command("lose", shape, Integer.toString(seed)) : command("lose"));
     }
 
     /** Runs one of its commands, and returns what it printed. */

@@ -1,7 +1,7 @@
 package dev.faultline.harness.fault.internal.trap;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
@@ -31,7 +31,7 @@ final class TrapInjection implements Injection {
     private long to;
     private boolean gone;
     private boolean killedLater;
-    private Loss loss = Loss.NONE;
+    private LostData loss = LostData.NONE;
 
     /** How long the helper held a call that was not ended by a crash; negative if it held none. */
     private long heldMillis = -1;
@@ -67,7 +67,7 @@ final class TrapInjection implements Injection {
         List<SystemUnderTest.Process> others = field.system() instanceof Pausable system
                         && !(system instanceof KillsAllProcesses)
                         && !(field.cluster() instanceof ManagedProcesses)
-                        && !ProcessNamespaces.isUsedOn(field.cluster(), node)
+                        && !HasPidNamespaces.isUsedOn(field.cluster(), node)
                 ? system.others(node, victim)
                 : List.of();
         revival.signal(node, victim, "-KILL");

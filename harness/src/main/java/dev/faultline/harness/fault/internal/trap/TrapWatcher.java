@@ -3,7 +3,7 @@ package dev.faultline.harness.fault.internal.trap;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Trigger.FileCall;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class TrapWatcher implements Traps {
     public void start() {
         cluster.each(cluster.nodes(), node -> {
             DiskHelper.of(cluster, node).ifPresent(disk -> disk.command(words(owner.armed(node.name()), "traps")));
-            Daemons.create("traps-" + node, () -> watch(node)).start();
+            DaemonThreads.create("traps-" + node, () -> watch(node)).start();
         });
     }
 

@@ -17,7 +17,7 @@ final class ShellControl implements NodeControl, AutoCloseable {
     private static final Duration REFRESH = Duration.ofMillis(25);
 
     private final Field field;
-    private final Map<String, Freezer> freezers = new ConcurrentHashMap<>();
+    private final Map<String, ProcessFreezer> freezers = new ConcurrentHashMap<>();
 
     ShellControl(Field field) {
         this.field = field;
@@ -29,7 +29,7 @@ final class ShellControl implements NodeControl, AutoCloseable {
             return; // the freezer's signals do not reach process 1 of a container
         }
         field.cluster().each(field.cluster().nodes(), node -> {
-            Freezer freezer = new Freezer(field.system(), field.cluster(), node);
+            ProcessFreezer freezer = new ProcessFreezer(field.system(), field.cluster(), node);
             freezers.put(node.name(), freezer);
             timers.repeat(REFRESH, freezer::refresh);
         });
@@ -43,11 +43,11 @@ final class ShellControl implements NodeControl, AutoCloseable {
 
     @Override
     public Optional<Runnable> freeze(Node node) {
-        return Optional.ofNullable(freezers.get(node.name())).flatMap(Freezer::freeze);
+        return Optional.ofNullable(freezers.get(node.name())).flatMap(ProcessFreezer::freeze);
     }
 
     @Override
     public void close() {
-        freezers.values().forEach(Freezer::close);
+        freezers.values().forEach(ProcessFreezer::close);
     }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.harness.fault.internal.trigger;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.time.Scheduler;
 import dev.faultline.harness.time.VirtualTime;
 import java.time.Duration;
@@ -23,7 +23,7 @@ final class Timers implements AutoCloseable {
     Timers(Optional<VirtualTime> time, int tasks) {
         this.virtual = time.map(VirtualTime::scheduler);
         this.threads = new ScheduledThreadPoolExecutor(
-                tasks, task -> Daemons.create("triggers", task), new ThreadPoolExecutor.DiscardPolicy());
+                tasks, task -> DaemonThreads.create("triggers", task), new ThreadPoolExecutor.DiscardPolicy());
     }
 
     void after(long nanos, Runnable task) {

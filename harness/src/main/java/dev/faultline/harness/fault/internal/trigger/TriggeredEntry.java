@@ -38,7 +38,7 @@ final class TriggeredEntry {
     final Map<String, Long> pausedUntil = new HashMap<>();
 
     @Nullable
-    Firing firing;
+    TriggeredFault firing;
 
     /** Why the last event did not start the fault. */
     @Nullable
@@ -56,7 +56,7 @@ final class TriggeredEntry {
     }
 
     /** Its latest fault. */
-    Firing firing() {
+    TriggeredFault firing() {
         return Objects.requireNonNull(firing);
     }
 

@@ -13,8 +13,8 @@ import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapWatcher;
 import dev.faultline.harness.fault.internal.trap.Traps;
-import dev.faultline.harness.fault.internal.trigger.Firing.Occurrence;
 import dev.faultline.harness.fault.internal.trigger.TriggeredEntry.State;
+import dev.faultline.harness.fault.internal.trigger.TriggeredFault.Occurrence;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.operation.Operation;
 import java.time.Duration;
@@ -164,7 +164,7 @@ public final class Triggers implements AutoCloseable {
                 }
                 Trap trap = (Trap) each.entry.fault();
                 Occurrence cause = new Occurrence(now(), node + " reached " + held.phrase(), node);
-                Optional<Firing> firing = choose(each, cause, now(), roles -> trap.at(held));
+                Optional<TriggeredFault> firing = choose(each, cause, now(), roles -> trap.at(held));
                 if (firing.isEmpty()) {
                     each.pausedUntil.put(node, now() + TRAP_REST_NANOS);
                     return false;
@@ -226,7 +226,7 @@ public final class Triggers implements AutoCloseable {
     }
 
     private void fire(TriggeredEntry each, Occurrence cause, long due) {
-        Optional<Firing> firing = choose(
+        Optional<TriggeredFault> firing = choose(
                 each,
                 cause,
                 due,
@@ -254,7 +254,7 @@ public final class Triggers implements AutoCloseable {
     }
 
     /** Chooses the nodes. If that fails, or the fault conflicts with another, the entry waits for the next event. */
-    private synchronized Optional<Firing> choose(
+    private synchronized Optional<TriggeredFault> choose(
             TriggeredEntry each, Occurrence cause, long due, Function<NodeRoles, Fault> resolve) {
         List<String> leaders = sources.leaders();
         String obstacle;
@@ -264,7 +264,7 @@ public final class Triggers implements AutoCloseable {
             if (obstacle == null) {
                 int number = each.fired++ == 0 ? each.entry.number() : ++lastNumber;
                 Scheduled entry = new Scheduled(number, fault, Duration.ofNanos(due), each.entry.hold());
-                each.firing = new Firing(entry, each.entry.number(), cause, leaders);
+                each.firing = new TriggeredFault(entry, each.entry.number(), cause, leaders);
                 each.state = State.FIRED;
                 return Optional.of(each.firing);
             }
@@ -337,7 +337,7 @@ public final class Triggers implements AutoCloseable {
     }
 
     /** Hands a due fault to the fault thread, which must call {@link #injected} next; empty if no trigger started this fault. */
-    public synchronized Optional<Firing> take(int number) {
+    public synchronized Optional<TriggeredFault> take(int number) {
         return find(State.DUE, number).map(each -> {
             // On a busy machine the next fault will wait for the fault thread too, and must still start during the
             // load.
@@ -353,7 +353,7 @@ public final class Triggers implements AutoCloseable {
      * Whether a fault that was taken can still begin. If it hits the node of its event, that node may have been hit meanwhile, or the
      * held call may have gone on. The entry then waits for its next event.
      */
-    public boolean confirm(Firing firing) {
+    public boolean confirm(TriggeredFault firing) {
         TriggeredEntry each;
         synchronized (this) {
             each = find(State.ACTIVE, firing.entry().number()).orElseThrow();
@@ -380,7 +380,7 @@ public final class Triggers implements AutoCloseable {
     }
 
     /** @param untilHeal empty if the fault was rejected, so that there is nothing to heal */
-    public void injected(Firing firing, Optional<Duration> untilHeal) {
+    public void injected(TriggeredFault firing, Optional<Duration> untilHeal) {
         synchronized (this) {
             find(State.ACTIVE, firing.entry().number())
                     .ifPresent(each -> untilHeal.ifPresentOrElse(

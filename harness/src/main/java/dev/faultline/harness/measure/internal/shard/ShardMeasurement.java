@@ -2,7 +2,7 @@ package dev.faultline.harness.measure.internal.shard;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.measure.history.CallTable;
-import dev.faultline.harness.measure.history.ClientTime;
+import dev.faultline.harness.measure.history.ClientTimeWeights;
 import dev.faultline.harness.store.ShardFigures;
 import dev.faultline.harness.store.ShardMap;
 import dev.faultline.harness.store.Uptime;
@@ -32,10 +32,10 @@ import java.util.stream.Collectors;
 public record ShardMeasurement(
         List<ShardSample> samples, int spareNodes, Function<Operation, List<Long>> keys, LongUnaryOperator position) {
 
-    public ShardFigures of(CallTable calls, ClientTime time) {
+    public ShardFigures of(CallTable calls, ClientTimeWeights time) {
         long end = samples.stream().mapToLong(ShardSample::at).reduce(time.end(), Math::max);
-        Steps steps = Steps.until(end);
-        MapHistory maps = new MapHistory(samples);
+        TimeBuckets steps = TimeBuckets.until(end);
+        ShardMapHistory maps = new ShardMapHistory(samples);
         Map<String, Tally> tallies = new TreeMap<>();
         Set<Long> used = new HashSet<>();
         for (int call = 0; !maps.isEmpty() && call < calls.loadSize(); call++) {
@@ -63,19 +63,19 @@ public record ShardMeasurement(
 
     /** The operations on one shard. */
     private static final class Tally {
-        private final Steps steps;
+        private final TimeBuckets steps;
         private final int[] began;
         private final Map<Long, Long> byKey = new TreeMap<>();
         private final BitSet answered = new BitSet();
         private final BitSet failing = new BitSet();
         private Uptime uptime = Uptime.NONE;
 
-        Tally(Steps steps) {
+        Tally(TimeBuckets steps) {
             this.steps = steps;
             this.began = new int[steps.count()];
         }
 
-        void add(Set<Long> named, CallTable calls, ClientTime time, int call) {
+        void add(Set<Long> named, CallTable calls, ClientTimeWeights time, int call) {
             named.forEach(key -> byKey.merge(key, 1L, Long::sum));
             int first = steps.of(calls.invokedAt(call));
             began[first]++;

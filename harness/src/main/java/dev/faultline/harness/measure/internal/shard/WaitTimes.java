@@ -19,7 +19,8 @@ final class WaitTimes {
     private record Span(long first, long last) {}
 
     /** @param samples in the order of their times */
-    static Waits of(List<ShardSample> samples, Function<ShardSample, List<String>> names, int spareNodes, Steps steps) {
+    static Waits of(
+            List<ShardSample> samples, Function<ShardSample, List<String>> names, int spareNodes, TimeBuckets steps) {
         Map<String, Span> spans = new HashMap<>();
         Map<String, List<String>> lastOfNode = new HashMap<>();
         for (ShardSample sample : samples) {
@@ -79,7 +80,7 @@ final class WaitTimes {
         return silentSince.size() > spareNodes ? null : longest;
     }
 
-    private static List<Integer> series(Map<String, Span> spans, Steps steps) {
+    private static List<Integer> series(Map<String, Span> spans, TimeBuckets steps) {
         NavigableMap<Long, Integer> changes = new TreeMap<>();
         for (Span span : spans.values()) {
             changes.merge(span.first(), 1, Integer::sum);

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** An upper bound on a time that concerns alerts. */
-public sealed interface AlertObjective permits RaisesAlert, Silence {
+public sealed interface AlertObjective permits RaisesAlert, NoFalseAlerts {
     /** The bound, in nanoseconds. */
     long bound();
 
@@ -51,7 +51,7 @@ public sealed interface AlertObjective permits RaisesAlert, Silence {
         }
         return Optional.of(
                 parts.group(1) == null
-                        ? new Silence(bound)
+                        ? new NoFalseAlerts(bound)
                         : new RaisesAlert(FaultFilter.parse(parts.group(1)), parts.group(2), bound));
     }
 }

@@ -9,12 +9,12 @@ import dev.faultline.harness.store.internal.CheckRecord;
 
 /** Starts the collector before the servers, and stores their assertions at the end of the run. */
 public final class AssertionRecorder implements Participant {
-    private final Assertions settings;
+    private final AssertionSettings settings;
     private final RunFolder folder;
     private long origin = Long.MAX_VALUE;
     private boolean collected;
 
-    public AssertionRecorder(Assertions settings, RunFolder folder) {
+    public AssertionRecorder(AssertionSettings settings, RunFolder folder) {
         this.settings = settings;
         this.folder = folder;
     }
@@ -35,7 +35,7 @@ public final class AssertionRecorder implements Participant {
             return;
         }
         collected = true;
-        SdkOutput output = new SdkOutput(settings, origin);
+        AntithesisOutputParser output = new AntithesisOutputParser(settings, origin);
         try {
             new AssertionCollector(cluster).read(output::add);
         } catch (RuntimeException e) {

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.backup;
 
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.run.internal.backup.BackupRecord.Taken;
 import dev.faultline.harness.system.Backup;
 import dev.faultline.harness.system.HasBackups;
@@ -43,7 +43,7 @@ public final class BackupThread implements AutoCloseable {
         this.field = field;
         this.origin = origin;
         this.task = new FutureTask<>(() -> take(at, limit));
-        Daemons.start("backup", task);
+        DaemonThreads.start("backup", task);
     }
 
     private Result take(Duration at, Duration limit) throws InterruptedException {
@@ -59,8 +59,8 @@ public final class BackupThread implements AutoCloseable {
             } catch (InterruptedException e) {
                 throw e;
             } catch (Exception e) {
-                LOG.info("attempt {} at the backup failed: {}", attempt, Messages.of(e));
-                firstFailure = attempt == 1 ? Messages.of(e) : firstFailure;
+                LOG.info("attempt {} at the backup failed: {}", attempt, FailureMessages.of(e));
+                firstFailure = attempt == 1 ? FailureMessages.of(e) : firstFailure;
                 // A command that timed out may still be writing the files that another attempt would write.
                 if (e instanceof TimeoutException || plannedTime() + RETRY_DELAY.toNanos() >= limit.toNanos()) {
                     String count = attempt == 1 ? "" : " " + attempt + " times, at first with";
@@ -101,7 +101,7 @@ public final class BackupThread implements AutoCloseable {
         try {
             return task.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException(Messages.of(e.getCause() == null ? e : e.getCause()), e);
+            throw new IllegalStateException(FailureMessages.of(e.getCause() == null ? e : e.getCause()), e);
         }
     }
 

@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.internal.backup.BackupWindow;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
-import dev.faultline.checkers.internal.backup.Restored;
+import dev.faultline.checkers.internal.backup.RestoreResult;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
@@ -38,12 +38,12 @@ public record BackupVerdict(Finding finding, @Nullable BackupFigures figures) {
     /** @param ofWorkload the verdict of the workload's own checker */
     public static BackupVerdict of(
             BackupRecord drill, Workload<?> workload, Options options, History history, Verdict ofWorkload) {
-        Restored restored = check(drill, workload, options, history, ofWorkload);
+        RestoreResult restored = check(drill, workload, options, history, ofWorkload);
         Taken taken = drill.taken();
         if (taken == null) {
             return new BackupVerdict(new Finding(NAME, restored.verdict(), Map.of()), null);
         }
-        Restored.Shortfall behind = restored.shortfall();
+        RestoreResult.Shortfall behind = restored.shortfall();
         Loss loss = behind == null ? null : new Loss(behind.kept(), behind.acknowledged(), behind.lag(), behind.rpo());
         // The time of a restore that brought back wrong data must not meet an objective.
         Long time = restored.verdict() instanceof Invalid ? null : drill.restoreTime();
@@ -58,32 +58,33 @@ public record BackupVerdict(Finding finding, @Nullable BackupFigures figures) {
                         taken.source(), taken.current(), taken.began(), taken.ended(), drill.emptyOn(), time, loss));
     }
 
-    private static Restored check(
+    private static RestoreResult check(
             BackupRecord drill, Workload<?> workload, Options options, History history, Verdict ofWorkload) {
         if (drill.unfinished() != null) {
-            return Restored.unknown(drill.unfinished());
+            return RestoreResult.unknown(drill.unfinished());
         }
         if (drill.rejected() != null) {
-            return new Restored(
+            return new RestoreResult(
                     Verdict.invalid(Witness.of("the backup cannot be restored: " + drill.rejected())), null);
         }
         Taken taken = drill.taken();
         if (taken == null || drill.emptyOn().isEmpty() || drill.restored().isEmpty()) {
-            return Restored.unknown(
+            return RestoreResult.unknown(
                     "backup.json lacks the backup, the proof that the data was gone, or the restored state");
         }
         if (!(workload instanceof ChecksRestores checks)) {
-            return Restored.unknown("the workload " + workload.name() + " cannot check a restored state");
+            return RestoreResult.unknown("the workload " + workload.name() + " cannot check a restored state");
         }
         if (ofWorkload instanceof Invalid) {
-            return Restored.unknown("the restored state was not checked, because the system's own data was wrong");
+            return RestoreResult.unknown("the restored state was not checked, because the system's own data was wrong");
         }
         BackupWindow window = new BackupWindow(taken.began(), taken.ended(), taken.current());
         return check(drill.restored(), checks.restoreChecker(options), history, window);
     }
 
-    private static Restored check(List<State> states, RestoreChecker checker, History history, BackupWindow window) {
-        List<Restored> results = states.stream()
+    private static RestoreResult check(
+            List<State> states, RestoreChecker checker, History history, BackupWindow window) {
+        List<RestoreResult> results = states.stream()
                 .map(state -> checker.check(history, window, Edn.parse(state.value())))
                 .toList();
         if (results.size() == 1) {
@@ -95,13 +96,13 @@ public record BackupVerdict(Finding finding, @Nullable BackupFigures figures) {
             if (results.get(i).verdict() instanceof Invalid invalid) {
                 Witness witness = invalid.witness();
                 String summary = "on " + String.join(" ", states.get(i).nodes()) + ", " + witness.summary();
-                return new Restored(
+                return new RestoreResult(
                         Verdict.invalid(Witness.of(
                                 summary, List.of(differ), witness.cited().toArray(Cited[]::new))),
                         null);
             }
         }
-        return Restored.unknown(differ);
+        return RestoreResult.unknown(differ);
     }
 
     private static String remark(Taken taken, Loss loss, long restoreTime) {

@@ -164,7 +164,7 @@ public record StateReader(
         try (ClientProcess client = connector.open(node)) {
             return client.invoke(new Invocation(0, 0, 0, "read", null));
         } catch (Exception e) {
-            return Completion.info(null, Messages.of(e));
+            return Completion.info(null, FailureMessages.of(e));
         }
     }
 }

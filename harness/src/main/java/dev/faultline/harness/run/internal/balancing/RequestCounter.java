@@ -101,7 +101,7 @@ public final class RequestCounter implements Participant {
 
     private boolean isBalancer(Node node) {
         return topology.entry().contains(node.name())
-                && !Balancing.groups(topology).isEmpty();
+                && !BalancingAnalysis.groups(topology).isEmpty();
     }
 
     /** Stops counting and stores the counts. */

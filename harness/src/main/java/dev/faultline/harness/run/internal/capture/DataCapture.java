@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.capture;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.cluster.internal.ContainerData;
+import dev.faultline.harness.cluster.internal.HasContainerData;
 import dev.faultline.harness.internal.Timeouts;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.store.RunFolder;
@@ -87,7 +87,7 @@ public record DataCapture(SystemUnderTest system, RunFolder folder, Clock clock)
                 () -> system.process(node).isEmpty());
         long bytesMax = (long) MEBIBYTES_MAX << 20;
         Optional<InputStream> exported =
-                cluster instanceof ContainerData containers ? containers.exportData(node) : Optional.empty();
+                cluster instanceof HasContainerData containers ? containers.exportData(node) : Optional.empty();
         if (exported.isPresent()) {
             long deadline = clock.nanos() + COPY_TIMEOUT.toNanos();
             try (InputStream tar = exported.get();

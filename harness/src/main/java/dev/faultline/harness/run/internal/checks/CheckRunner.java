@@ -7,7 +7,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
@@ -72,7 +72,7 @@ public final class CheckRunner implements Participant {
     private final CountDownLatch loadOver = new CountDownLatch(1);
     private final List<Future<?>> pollers = new ArrayList<>();
     private final ExecutorService threads =
-            Executors.newCachedThreadPool(task -> Daemons.create("faultline-check", task));
+            Executors.newCachedThreadPool(task -> DaemonThreads.create("faultline-check", task));
     private @Nullable Field field;
     private volatile @Nullable Long origin;
 
@@ -108,7 +108,7 @@ public final class CheckRunner implements Participant {
         if (!controlled.isEmpty() && leaveRunning) {
             SkippedChecks.add(folder, "whether your checks can fail (no control runs with --leave-running)");
         } else if (!controlled.isEmpty()) {
-            all.add(new ControlRunner(test, controlled, this, progress));
+            all.add(new NegativeControlRunner(test, controlled, this, progress));
         }
         return all;
     }
@@ -276,7 +276,7 @@ public final class CheckRunner implements Participant {
     /** The check runs on another thread, because a lambda may ignore both its timeout and an interrupt. */
     Answer evaluate(NamedCheck check, Callable<Answer> probe) {
         FutureTask<Answer> answer = new FutureTask<>(probe);
-        Daemons.start("faultline-check", answer);
+        DaemonThreads.start("faultline-check", answer);
         try {
             // A script may run twice for its baseline.
             Duration limit = check.timeout().multipliedBy(hasBaselines ? 1 : 2);

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.checks;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
 import dev.faultline.harness.time.Clock;
@@ -44,7 +44,7 @@ final class LocalRelay implements TrafficMeter {
     }
 
     private static void inBackground(Runnable task) {
-        Daemons.start("faultline-load-relay", task);
+        DaemonThreads.start("faultline-load-relay", task);
     }
 
     @Override

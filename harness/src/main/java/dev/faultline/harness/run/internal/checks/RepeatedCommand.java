@@ -5,7 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.internal.LoadRecord.Kind;
@@ -61,7 +61,7 @@ final class RepeatedCommand {
     private final List<Integer> invalidExits;
     private final Consumer<String> wrongData;
     private final BooleanSupplier faultsBegan;
-    private final EntryRotation rotation = new EntryRotation(this::entry);
+    private final EntryNodeRotation rotation = new EntryNodeRotation(this::entry);
     private final Set<String> passedAgain = ConcurrentHashMap.newKeySet();
     private final Field field;
     private final Path log;
@@ -71,7 +71,7 @@ final class RepeatedCommand {
     private final Map<String, Boolean> waitsFor = new ConcurrentHashMap<>();
     private final HttpCounts http;
     private final StringBuilder output = new StringBuilder();
-    private volatile Thread thread = Daemons.create("faultline-own-load", this::repeat);
+    private volatile Thread thread = DaemonThreads.create("faultline-own-load", this::repeat);
     private volatile long startedAt;
     private volatile long sentAt = Long.MIN_VALUE;
     private volatile boolean unrunnable;
@@ -115,7 +115,7 @@ final class RepeatedCommand {
                     node.name(),
                     command.service().isEmpty()
                             ? new LocalRelay(node, field.clock(), samples, http)
-                            : new ContainerMeter(field, node, source(), samples, http));
+                            : new ContainerLoadMeter(field, node, source(), samples, http));
         }
         thread.start();
     }
@@ -274,7 +274,7 @@ final class RepeatedCommand {
                 }
                 return result;
             });
-            thread = Daemons.create("faultline-own-load", cutOff);
+            thread = DaemonThreads.create("faultline-own-load", cutOff);
             thread.start();
             Await.until(
                     field.clock(), limit.plus(STOP_TIMEOUT), PAUSE, () -> cutOff.isDone() || stopped.getAsBoolean());

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.closing;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.run.internal.steady.LoadWatch;
 import dev.faultline.harness.run.internal.steady.RequestKind;
 import dev.faultline.harness.store.internal.LoadRecord;
@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** Counts the clients' operations since the last heal for {@link ReturnToService}, by kind and by node. */
-public final class ClientTally implements ServiceTally {
+public final class ClientTally implements RecoveryTally {
     private final LoadWatch load;
     private final Set<String> answers;
     private final long recoveryNanos;
@@ -46,7 +46,7 @@ public final class ClientTally implements ServiceTally {
     public void add(Operation operation, long firstFault, long healedAt) {
         healedAt(healedAt);
         String kind = RequestKind.of(operation);
-        boolean served = Reply.to(operation, answers).serves();
+        boolean served = ReplyCategory.to(operation, answers).serves();
         long took = operation.completedAt() - operation.invokedAt();
         if (served && (everServed.add(kind) || operation.completedAt() < firstFault)) {
             servedBefore++;

@@ -31,7 +31,7 @@ public final class ClosingLoad implements Generator {
 
     private static final double RATE_MAX = 200;
 
-    private final ServiceTally tally;
+    private final RecoveryTally tally;
     private final DecisionLog decisions;
     private final DoubleSupplier baseRate;
     private final double fastRate;
@@ -63,7 +63,7 @@ public final class ClosingLoad implements Generator {
      * @param fastRate the rate that the system may get for a moment, if that is higher
      */
     public ClosingLoad(
-            ServiceTally tally,
+            RecoveryTally tally,
             DecisionLog decisions,
             Generator operations,
             Workload.Shape shape,
@@ -85,19 +85,19 @@ public final class ClosingLoad implements Generator {
 
     /** The workload's operations for the load. The closing load goes on where they were at their last completion. */
     public Generator operations() {
-        return new Followed(operations, this);
+        return new ObservedGenerator(operations, this);
     }
 
-    private record Followed(Generator inner, ClosingLoad closing) implements Generator {
+    private record ObservedGenerator(Generator inner, ClosingLoad closing) implements Generator {
         @Override
         public Next next(Context context) {
-            return inner.next(context).within(rest -> new Followed(rest, closing));
+            return inner.next(context).within(rest -> new ObservedGenerator(rest, closing));
         }
 
         @Override
         public Generator completed(Context context, Invocation invocation, Completion completion) {
             closing.operations = inner.completed(context, invocation, completion);
-            return new Followed(closing.operations, closing);
+            return new ObservedGenerator(closing.operations, closing);
         }
     }
 

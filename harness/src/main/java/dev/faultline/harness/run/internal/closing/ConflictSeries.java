@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.closing;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import java.util.Set;
 
 /**
@@ -26,7 +26,7 @@ public final class ConflictSeries {
             length = 0;
             succeeded = true;
             recentSuccess |= runningOut;
-        } else if (Reply.to(operation, Set.of()) == Reply.ANSWERED) {
+        } else if (ReplyCategory.to(operation, Set.of()) == ReplyCategory.ANSWERED) {
             // The workload's own answers are left out, because a denial or an empty queue needs no winner.
             length++;
             lastError = String.valueOf(operation.error());

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.crashimages;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guests;
-import dev.faultline.harness.cluster.internal.ContainerData;
+import dev.faultline.harness.cluster.internal.HasContainerData;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.run.Progress;
@@ -157,7 +157,7 @@ public final class CrashImageDrill implements Participant {
             check.server().archive(new ImageFiles(image), archive);
             Files.writeString(
                     script,
-                    ((ContainerData) field.cluster())
+                    ((HasContainerData) field.cluster())
                             .startScript(
                                     check.server().node(), test.system().ports().client()));
             script.toFile().setExecutable(true);

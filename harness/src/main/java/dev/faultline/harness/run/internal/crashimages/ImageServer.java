@@ -4,7 +4,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.cluster.docker.Guests;
-import dev.faultline.harness.cluster.internal.ProcessNamespaces;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.internal.Timeouts;
@@ -73,7 +73,7 @@ final class ImageServer implements AutoCloseable {
         field.system().start(node, field.cluster(), field.options(), false);
         // A restart of the container would empty this directory too.
         node.shell()
-                .exec("faultline-graft", "put", SHARED_MEMORY, ".." + ProcessNamespaces.PROC + "1", "/dev/shm")
+                .exec("faultline-graft", "put", SHARED_MEMORY, ".." + HasPidNamespaces.PROC + "1", "/dev/shm")
                 .orThrow();
     }
 

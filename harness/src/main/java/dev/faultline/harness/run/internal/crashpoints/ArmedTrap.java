@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.crashpoints;
 
 import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.Timeouts;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +40,7 @@ final class ArmedTrap {
         this.wanted = wanted;
         arm(call.occurrence());
         watching = CompletableFuture.runAsync(
-                this::watch, task -> Daemons.create("trap", task).start());
+                this::watch, task -> DaemonThreads.create("trap", task).start());
     }
 
     private void arm(int occurrence) {

@@ -4,8 +4,8 @@ import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trigger.FaultControl;
 import dev.faultline.harness.internal.LogText;
-import dev.faultline.harness.run.judge.LogCheck;
-import dev.faultline.harness.store.internal.ErrorReactions;
+import dev.faultline.harness.run.internal.verdict.analysis.LogCheck;
+import dev.faultline.harness.store.internal.DiskErrorReactions;
 import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.NodeLogs;
@@ -22,10 +22,10 @@ final class FatalLines {
     private final Field field;
     private final FaultControl faults;
     private final Map<String, List<String>> tails = new ConcurrentHashMap<>();
-    private final List<ErrorReactions.Line> reactions = new CopyOnWriteArrayList<>();
+    private final List<DiskErrorReactions.Line> reactions = new CopyOnWriteArrayList<>();
 
     /** A reaction excuses every line with its text, so it no longer counts once the node has logged that text without an error. */
-    private final Set<ErrorReactions.Line> withoutError = ConcurrentHashMap.newKeySet();
+    private final Set<DiskErrorReactions.Line> withoutError = ConcurrentHashMap.newKeySet();
 
     private Set<String> withoutTraps = Set.of();
 
@@ -62,7 +62,7 @@ final class FatalLines {
                 .distinct()
                 .toList();
         tails.put(node, tail);
-        fatal.forEach(line -> (hadError ? reactions : withoutError).add(new ErrorReactions.Line(node, line)));
+        fatal.forEach(line -> (hadError ? reactions : withoutError).add(new DiskErrorReactions.Line(node, line)));
         return fatal.stream()
                 .filter(line -> !reactions().excuses(node, line))
                 .map(Symptoms::ofLogLine)
@@ -70,8 +70,8 @@ final class FatalLines {
     }
 
     /** Any thread may call it. */
-    ErrorReactions reactions() {
-        return new ErrorReactions(
+    DiskErrorReactions reactions() {
+        return new DiskErrorReactions(
                 reactions.stream().filter(line -> !withoutError.contains(line)).toList());
     }
 }

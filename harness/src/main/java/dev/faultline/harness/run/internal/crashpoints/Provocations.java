@@ -34,7 +34,7 @@ final class Provocations {
 
     private final Test test;
     private final Field field;
-    private final SweepSteps steps;
+    private final TrialSteps steps;
     private final FaultControl faults;
     private final Predicate<Set<String>> mayHit;
     private final Topology topology;
@@ -42,7 +42,7 @@ final class Provocations {
     private List<String> leaders = List.of();
     private long lagNanos;
 
-    Provocations(Test test, Field field, SweepSteps steps, FaultControl faults, Predicate<Set<String>> mayHit) {
+    Provocations(Test test, Field field, TrialSteps steps, FaultControl faults, Predicate<Set<String>> mayHit) {
         this.test = test;
         this.field = field;
         this.steps = steps;
@@ -151,7 +151,7 @@ final class Provocations {
             String leader = leaderOf(node).orElseThrow();
             arm.run();
             kill(leader);
-            served = steps.writeWithout(leader, SweepSteps.WRITES, test.shape().rate(), FAILOVER_TIME);
+            served = steps.writeWithout(leader, TrialSteps.WRITES, test.shape().rate(), FAILOVER_TIME);
         } else {
             kill(node);
             long began = field.clock().nanos();

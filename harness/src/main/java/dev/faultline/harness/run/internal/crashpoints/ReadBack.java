@@ -18,7 +18,7 @@ final class ReadBack {
     private static final long AFTER_ERROR_NANOS = 100_000_000;
     private static final long AFTER_STALE_NANOS = 500_000_000;
 
-    private final WriteLog log;
+    private final WriteTracker log;
     private final Set<Operation> unanswered;
     private final List<Reader> readers = new ArrayList<>();
     private final long staleNanos;
@@ -43,7 +43,7 @@ final class ReadBack {
     }
 
     /** @param stale how long a write may be missing before it counts as lost */
-    ReadBack(WriteLog log, Set<Operation> reads, int nodes, Duration stale) {
+    ReadBack(WriteTracker log, Set<Operation> reads, int nodes, Duration stale) {
         this.log = log;
         this.unanswered = new HashSet<>(reads);
         this.staleNanos = stale.toNanos();

@@ -3,10 +3,10 @@ package dev.faultline.harness.run.internal.crashpoints;
 import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
-import dev.faultline.harness.store.internal.SweepRecord.Outcome;
-import dev.faultline.harness.store.internal.SweepRecord.Pair;
-import dev.faultline.harness.store.internal.SweepRecord.Point;
-import dev.faultline.harness.store.internal.SweepRecord.Trial;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Outcome;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Pair;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Point;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Trial;
 import dev.faultline.harness.time.Dice;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * can: in its effect, its kind of call, its type of file, its file and its provocation. Not thread-safe.
  */
 final class TrialOrder {
-    /** A sweep tries a point with one effect at no more than this many occurrences of its call. */
+    /** A search tries a point with one effect at no more than this many occurrences of its call. */
     private static final int OCCURRENCES_MAX = 6;
 
     private static final int MISSES_MAX = 3;

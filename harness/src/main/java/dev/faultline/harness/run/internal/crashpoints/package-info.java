@@ -1,4 +1,4 @@
-/** The sweep of crash points: a census of the file calls, and then one trial after another on the same cluster. */
+/** The crash-point search: a census of the file calls, and then one trial after another on the same cluster. */
 @NullMarked
 package dev.faultline.harness.run.internal.crashpoints;
 

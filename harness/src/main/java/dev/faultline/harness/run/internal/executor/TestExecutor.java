@@ -35,7 +35,7 @@ public final class TestExecutor {
     private final RunFolder folder;
     private final Clock clock;
     private final Progress progress;
-    private final Supervision supervision;
+    private final ProviderHooks supervision;
     private final Runner runner;
     private Judge judge;
     private Runnable beforeCheck = () -> {};
@@ -56,7 +56,7 @@ public final class TestExecutor {
         this.clock = clock;
         this.progress = progress;
         this.supervision =
-                provider instanceof Supervision.Source source ? source.supervise(test, clock) : () -> provider;
+                provider instanceof ProviderHooks.Source source ? source.supervise(test, clock) : () -> provider;
         this.runner = new Runner(test, supervision.provider(), folder, progress, clock, leaveRunning);
         this.judge = new Judge(test.system(), test.workload(), test.options(), clock);
     }

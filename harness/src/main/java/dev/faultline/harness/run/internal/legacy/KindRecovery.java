@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.legacy;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.run.internal.closing.ConflictSeries;
-import dev.faultline.harness.run.internal.steady.Requests;
+import dev.faultline.harness.run.internal.steady.NodeRequestCounts;
 import dev.faultline.harness.store.internal.LoadRecord.Attempts;
 import dev.faultline.harness.store.internal.LoadRecord.Kind;
 import dev.faultline.harness.store.internal.LoadRecord.State;
@@ -46,11 +46,11 @@ final class KindRecovery {
     private @Nullable Boolean significant;
 
     private static final class OnNode {
-        final Requests requests = new Requests();
+        final NodeRequestCounts requests = new NodeRequestCounts();
         /** The requests in the second half of the time that the closing load may take. */
-        final Requests lastHalf = new Requests();
+        final NodeRequestCounts lastHalf = new NodeRequestCounts();
 
-        final Map<Double, ShareEvidence> tests = new HashMap<>();
+        final Map<Double, RecoveryEvidence> tests = new HashMap<>();
         /** The requests since it last served its share. */
         Attempts recent = Attempts.NONE;
 
@@ -58,12 +58,12 @@ final class KindRecovery {
         long lastReply;
         long failedNanos;
 
-        ShareEvidence test(double share) {
-            return tests.computeIfAbsent(share, ShareEvidence::new);
+        RecoveryEvidence test(double share) {
+            return tests.computeIfAbsent(share, RecoveryEvidence::new);
         }
 
         boolean passes(double share) {
-            return ShareEvidence.outweighs(test(share).evidence(), requests.relapses());
+            return RecoveryEvidence.outweighs(test(share).evidence(), requests.relapses());
         }
 
         boolean isUndecided() {
@@ -140,7 +140,7 @@ final class KindRecovery {
     boolean isAwaited(boolean awaitRare, long idleSince) {
         BiPredicate<OnNode, Double> serves = (node, share) -> {
             boolean clean = node.requests.all().failed() == 0 || node.lastReply < idleSince;
-            ShareEvidence test = node.test(share);
+            RecoveryEvidence test = node.test(share);
             return node.passes(share)
                     && !test.hasJustFailed()
                     && test.successes() >= (awaitRare ? SUCCESS_TARGET : clean ? 1 : SAMPLE_MIN);
@@ -164,7 +164,7 @@ final class KindRecovery {
                 .limit(shares.size())
                 .mapToDouble(Double::doubleValue)
                 .sum();
-        significant = ShareEvidence.outweighs(evidence, relapses());
+        significant = RecoveryEvidence.outweighs(evidence, relapses());
         return significant;
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.faultline.harness.store.Format;
 
-/** Makes the command in a {@code replay.json} ask for the {@link Behavior} of its release, unless it asks for an older one. */
+/** Makes the command in a {@code replay.json} ask for the {@link ReleaseBehavior} of its release, unless it asks for an older one. */
 public final class ReplayUpgrade {
     private ReplayUpgrade() {}
 
@@ -34,7 +34,7 @@ public final class ReplayUpgrade {
     }
 
     private static void selectRelease(String release, ObjectNode file) {
-        String option = Behavior.OPTION.name() + "=";
+        String option = ReleaseBehavior.OPTION.name() + "=";
         if (file.get("words") instanceof ArrayNode command
                 && command.valueStream().noneMatch(word -> word.asText().startsWith(option))) {
             command.add("--option").add(option + release);

@@ -9,8 +9,8 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
 import dev.faultline.harness.run.internal.backup.BackupThread;
-import dev.faultline.harness.run.internal.backup.Destruction;
-import dev.faultline.harness.run.internal.backup.Messages;
+import dev.faultline.harness.run.internal.backup.DataDestruction;
+import dev.faultline.harness.run.internal.backup.FailureMessages;
 import dev.faultline.harness.run.internal.backup.StateReader;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ServiceNames;
@@ -72,12 +72,12 @@ final class BackupDrill implements Participant {
             destroy(field, reader, names);
             restore(field, result.backup(), reader);
         } catch (Backup.Rejected e) {
-            record = record.withRejection(Messages.of(e));
+            record = record.withRejection(FailureMessages.of(e));
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            LOG.info("the backup drill did not finish: {}", Messages.of(e));
-            record = record.withoutResult(Messages.of(e));
+            LOG.info("the backup drill did not finish: {}", FailureMessages.of(e));
+            record = record.withoutResult(FailureMessages.of(e));
         }
         // A signal also ends the commands that were running, so their failure says nothing about the backup.
         (run.isStopped() && record.restored().isEmpty() ? record.stopped() : record).write(run.folder);
@@ -101,13 +101,13 @@ final class BackupDrill implements Participant {
         LogCollection.collect(test.system(), field.cluster(), run.folder);
         // The logs of the restore must not replace those of the load.
         run.logs = new RunFolder(run.folder.path().resolve("restore"));
-        Destruction.destroyData(field);
+        DataDestruction.destroyData(field);
         boolean othersRun = !Guests.of(field.cluster()).neighbours().isEmpty();
         start(field).ifPresent(failure -> {
             throw new IllegalStateException("after the data was destroyed, " + failure);
         });
         record = record.withEmpty(reader.requireEmpty(othersRun));
-        Destruction.destroyData(field);
+        DataDestruction.destroyData(field);
         run.progress.step(
                 "destroyed",
                 "the data of all nodes; a read on " + names.of(record.emptyOn()) + " found none",

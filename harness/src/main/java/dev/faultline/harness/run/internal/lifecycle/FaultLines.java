@@ -5,7 +5,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.Refusals;
+import dev.faultline.harness.store.internal.RefusedEvictions;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.util.List;
 import java.util.Locale;
@@ -40,12 +40,12 @@ final class FaultLines {
     private static void print(Window window, ServiceNames names, Progress progress) {
         Proof proof = window.proof();
         long held = (window.healEnd() == null ? window.injectStart() : window.healEnd()) - window.injectStart();
-        String proved = Refusals.isWhole(window)
+        String proved = RefusedEvictions.isWhole(window)
                 ? "refused"
                 : isProved(window) ? "proved" : proof != null && proof.prevented() ? "prevented" : "NOT PROVED";
         String healed = window.healEnd() == null ? ", NOT HEALED" : "";
         progress.step(window.name(), window.summary() + "  " + proved + healed, held / 1_000_000);
-        boolean routine = isProved(window) && !Refusals.isWhole(window) && window.healEnd() != null;
+        boolean routine = isProved(window) && !RefusedEvictions.isWhole(window) && window.healEnd() != null;
         Progress remarks = routine ? progress.details() : progress;
         if (proof != null) {
             remarks.note(proof.summary());

@@ -6,12 +6,12 @@ import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.generator.Context;
-import dev.faultline.harness.measure.history.Arrivals;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.OpenLoopArrivals;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.Recorder;
-import dev.faultline.harness.run.connection.ClientLevels;
+import dev.faultline.harness.run.connection.ClientConsistencyLevels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -87,7 +87,8 @@ public final class HistoryRecorder implements Recorder, AutoCloseable {
         } else {
             counts[completion.outcome().ordinal()]++;
             if (completion.outcome() == Completion.Outcome.FAIL
-                    && Reply.to(Outcome.FAIL, completion.error(), answers).serves()) {
+                    && ReplyCategory.to(Outcome.FAIL, completion.error(), answers)
+                            .serves()) {
                 declined++;
             }
             EventType type = switch (completion.outcome()) {
@@ -128,9 +129,9 @@ public final class HistoryRecorder implements Recorder, AutoCloseable {
                 fault ? Map.of() : node(invocation.thread()));
         String level = fault ? null : levels.told(invocation.thread(), invocation.function());
         long due = type == EventType.INVOKE ? dueOfThread.applyAsLong(invocation.thread()) : -1;
-        event = due < 0 ? event : event.with(Arrivals.DUE, due);
+        event = due < 0 ? event : event.with(OpenLoopArrivals.DUE, due);
         try {
-            buffer.append(level == null ? event : event.with(ClientLevels.KEY, level));
+            buffer.append(level == null ? event : event.with(ClientConsistencyLevels.KEY, level));
         } catch (IOException e) {
             throw unwritten(e);
         }

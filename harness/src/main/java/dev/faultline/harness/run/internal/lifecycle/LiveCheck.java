@@ -6,8 +6,8 @@ import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Recorder;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.execution.Execution;
-import dev.faultline.harness.run.live.LiveJudge;
-import dev.faultline.harness.run.live.Rounds;
+import dev.faultline.harness.run.live.CheckScheduler;
+import dev.faultline.harness.run.live.OnlineChecker;
 import dev.faultline.harness.time.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,10 +22,10 @@ final class LiveCheck implements Recorder, AutoCloseable {
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private final Recorder recorder;
-    private final @Nullable LiveJudge checker;
-    private final Rounds rounds;
+    private final @Nullable OnlineChecker checker;
+    private final CheckScheduler rounds;
 
-    private LiveCheck(Recorder recorder, @Nullable LiveJudge checker, Rounds rounds) {
+    private LiveCheck(Recorder recorder, @Nullable OnlineChecker checker, CheckScheduler rounds) {
         this.recorder = recorder;
         this.checker = checker;
         this.rounds = rounds;
@@ -37,16 +37,16 @@ final class LiveCheck implements Recorder, AutoCloseable {
         Progress progress = run.progress;
         long limit = test.shape().timeLimit().toNanos();
         boolean wanted = isWanted(test, execution.isRealTime());
-        Optional<LiveJudge> checker =
-                wanted ? LiveJudge.of(test.workload().checker(test.options()), limit) : Optional.empty();
+        Optional<OnlineChecker> checker =
+                wanted ? OnlineChecker.of(test.workload().checker(test.options()), limit) : Optional.empty();
         if (checker.isEmpty()) {
             if (wanted) {
-                LiveJudge.whyNot(test.workload(), test.options()).ifPresent(progress::note);
+                OnlineChecker.whyNot(test.workload(), test.options()).ifPresent(progress::note);
             }
-            return new LiveCheck(recorder, null, Rounds.NONE);
+            return new LiveCheck(recorder, null, CheckScheduler.NONE);
         }
         poll(checker.get(), scheduler, now -> now - run.delay.applyAsLong(now) >= limit, progress, () -> {
-            LiveJudge.Found found = checker.get().found().orElseThrow();
+            OnlineChecker.Found found = checker.get().found().orElseThrow();
             progress.step("violation", found.violation(), found.nanos() / 1_000_000);
             progress.note("stopping the run (--stop-on-violation)");
             run.stop();
@@ -76,7 +76,7 @@ final class LiveCheck implements Recorder, AutoCloseable {
      * Polls for a violation until the load ends. The rest of the run is short and adds evidence, so it is not stopped.
      */
     private static void poll(
-            LiveJudge checker, Scheduler scheduler, LongPredicate loadIsOver, Progress progress, Runnable end) {
+            OnlineChecker checker, Scheduler scheduler, LongPredicate loadIsOver, Progress progress, Runnable end) {
         long now = scheduler.nanos();
         if (loadIsOver.test(now)) {
             return;

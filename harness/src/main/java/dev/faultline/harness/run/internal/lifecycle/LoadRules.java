@@ -7,7 +7,7 @@ import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.option.internal.WaitForFailover;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.fault.EvidenceWaits;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.routing.Routing;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -41,7 +41,7 @@ record LoadRules(Test test, Cluster cluster) {
     /** The rate that the closing load may reach for a moment. With 0, it keeps the rate at which the load began. */
     double fastClosingRate() {
         Pacing pacing = test.shape().pacing();
-        if (Behavior.of(test.options()).keepsRateInClosingLoad()) {
+        if (ReleaseBehavior.of(test.options()).keepsRateInClosingLoad()) {
             return pacing.isConstant() ? 0 : pacing.peak();
         }
         return pacing.isConstant() && test.system().usualRate().isPresent() ? 0 : Double.POSITIVE_INFINITY;
@@ -50,7 +50,9 @@ record LoadRules(Test test, Cluster cluster) {
     /** Whether the clients see the system as one node. Balanced clients return to their own node once it is ready. */
     boolean isRouted() {
         Routing routing = Routing.of(test.system(), test.workload(), test.options());
-        return Behavior.of(test.options()).testsEachNode() ? routing == Routing.PRIMARY : routing != Routing.PINNED;
+        return ReleaseBehavior.of(test.options()).testsEachNode()
+                ? routing == Routing.PRIMARY
+                : routing != Routing.PINNED;
     }
 
     EvidenceWaits.Rules waits() {

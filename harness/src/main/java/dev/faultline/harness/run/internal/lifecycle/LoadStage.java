@@ -7,7 +7,7 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Watch;
-import dev.faultline.harness.fault.internal.trigger.Pace;
+import dev.faultline.harness.fault.internal.trigger.FaultPacing;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.metrics.Observing;
@@ -17,12 +17,12 @@ import dev.faultline.harness.run.Interpreter;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Recorder;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.asked.AskedWorkload;
+import dev.faultline.harness.run.asked.ScriptedWorkload;
 import dev.faultline.harness.run.execution.Execution;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.internal.Participant;
-import dev.faultline.harness.run.internal.crashpoints.PointSweep;
+import dev.faultline.harness.run.internal.crashpoints.CrashPointSearch;
 import dev.faultline.harness.run.internal.load.LoadDriver;
 import dev.faultline.harness.run.internal.resolve.TimingOptions;
 import dev.faultline.harness.run.internal.routing.RouteChecks;
@@ -81,7 +81,7 @@ public final class LoadStage {
     }
 
     /** A resource that closes without a checked exception. */
-    private interface Closing extends AutoCloseable {
+    private interface UncheckedCloseable extends AutoCloseable {
         @Override
         void close();
     }
@@ -97,17 +97,17 @@ public final class LoadStage {
         Scheduler scheduler = execution.scheduler();
         Json.write(run.folder.test(), records.startedAt(field.clock().wall(), scheduler.origin()));
         test.system().origin().ifPresent(this::store);
-        if (test.workload() instanceof AskedWorkload<?> scripted) {
+        if (test.workload() instanceof ScriptedWorkload<?> scripted) {
             scripted.keep(run.folder.asked(), test.plan());
         }
-        Pace pacing =
+        FaultPacing pacing =
                 TimingOptions.pace(test.settings(), test.system(), test.shape().nodes());
         FaultProcess faults = new FaultProcess(
                 field, watch, this::quorum, test.plan(), test.recoveryTime(), run.folder, scheduler.origin(), pacing);
         connect(faults, scheduler.origin());
-        LoadEnd end = new LoadEnd(test, cluster, faults, run.progress, driver != null || pacing.sweeps());
+        LoadTiming end = new LoadTiming(test, cluster, faults, run.progress, driver != null || pacing.sweeps());
         List<Node> pinned = routing == Routing.PINNED ? nodes : List.of();
-        Closing closing = () -> participants.forEach(Participant::closeLoad);
+        UncheckedCloseable closing = () -> participants.forEach(Participant::closeLoad);
         try (checks;
                 overdue;
                 PacedLoad load = PacedLoad.of(test, end, execution.isRealTime(), pinned, run.folder);
@@ -175,9 +175,9 @@ public final class LoadStage {
         session.perform(Phases.ending(test));
     }
 
-    private void sweep(Interpreter interpreter, FaultProcess faults, Pace pacing) throws InterruptedException {
-        PointSweep sweep =
-                new PointSweep(test, field, faults.control(), pacing, run.fileCalls(cluster), run.swept, run.progress);
+    private void sweep(Interpreter interpreter, FaultProcess faults, FaultPacing pacing) throws InterruptedException {
+        CrashPointSearch sweep = new CrashPointSearch(
+                test, field, faults.control(), pacing, run.fileCalls(cluster), run.swept, run.progress);
         try {
             interpreter.run(sweep.start(load -> Phases.after(load, test, sweep::sent)));
         } finally {
@@ -221,7 +221,7 @@ public final class LoadStage {
             Interpreter interpreter,
             HistoryRecorder recorder,
             FaultProcess faults,
-            LoadEnd end,
+            LoadTiming end,
             boolean stopping) {
         run.progress.running(new Progress.Standing(
                 scheduler.nanos() / 1e9,

@@ -5,9 +5,9 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.option.internal.RequestBursts;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.asked.AskedWorkload;
+import dev.faultline.harness.run.asked.ScriptedWorkload;
 import dev.faultline.harness.run.internal.load.OpenLoop;
-import dev.faultline.harness.run.internal.steady.FittedRate;
+import dev.faultline.harness.run.internal.steady.AdaptiveRate;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.RunFolder;
 import java.time.Duration;
@@ -24,14 +24,14 @@ record PacedLoad(Generator operations, @Nullable JsonLines dropped) implements A
     private static final Duration OVERSLEPT = Duration.ofMillis(5);
 
     /** @param nodes the nodes that clients stay with; empty if they move between nodes */
-    static PacedLoad of(Test test, LoadEnd end, boolean realTime, List<Node> nodes, RunFolder folder) {
+    static PacedLoad of(Test test, LoadTiming end, boolean realTime, List<Node> nodes, RunFolder folder) {
         Shape shape = test.clientShape();
         Generator operations = end.operations();
-        FittedRate fitted = end.rate();
+        AdaptiveRate fitted = end.rate();
         if (fitted != null) {
             return new PacedLoad(fitted.pace(operations, slack(realTime)), null);
         }
-        if (test.workload() instanceof AskedWorkload<?>) {
+        if (test.workload() instanceof ScriptedWorkload<?>) {
             return new PacedLoad(operations, null); // Scripted operations have their own times.
         }
         if (RequestBursts.isOn(test.options().all())) {

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.lifecycle;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.net.internal.ProxyRoutes;
 import dev.faultline.harness.net.internal.SystemTraffic;
 import dev.faultline.harness.run.internal.Participant;
@@ -44,7 +44,7 @@ final class PacketCounter implements Participant {
     private final Map<String, List<Sample>> bySource = new HashMap<>();
     private final Map<List<String>, Sample> totals = new HashMap<>();
     private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(task -> Daemons.create("packet-counter", task));
+            Executors.newSingleThreadScheduledExecutor(task -> DaemonThreads.create("packet-counter", task));
     private volatile Runnable sampleAll = () -> {};
 
     PacketCounter(RunFolder folder, BooleanSupplier stopped) {

@@ -8,7 +8,7 @@ import dev.faultline.harness.fault.internal.tier.TierFaults;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.Participant;
 import dev.faultline.harness.run.internal.assertions.AssertionRecorder;
-import dev.faultline.harness.run.internal.assertions.Assertions;
+import dev.faultline.harness.run.internal.assertions.AssertionSettings;
 import dev.faultline.harness.run.internal.balancing.MemberProber;
 import dev.faultline.harness.run.internal.balancing.RequestCounter;
 import dev.faultline.harness.run.internal.capture.DataCapture;
@@ -34,7 +34,7 @@ public final class Participants {
         Test test = run.test;
         List<Participant> all = new ArrayList<>();
         test.settings().find(Setting.BACKUP_AT).ifPresent(at -> all.add(new BackupDrill(run, at)));
-        Optional<AssertionRecorder> assertions = test.system() instanceof Assertions.Source source
+        Optional<AssertionRecorder> assertions = test.system() instanceof AssertionSettings.Source source
                 ? Optional.of(new AssertionRecorder(source.assertions(), run.folder))
                 : Optional.empty();
         assertions.ifPresent(all::add);
@@ -43,7 +43,7 @@ public final class Participants {
             all.add(new PacketCapture(run.folder, run.clock, run.progress::note));
         }
         if (DiskFault.in(test.plan()) && !run.provider.offers(Capability.VIRTUAL_TIME)) {
-            all.add(new PointCensus(run));
+            all.add(new CrashPointRecorder(run));
         }
         all.add(new TierProxies(test));
         RequestCounter requests = new RequestCounter(run.folder, run.clock, run.progress::note);

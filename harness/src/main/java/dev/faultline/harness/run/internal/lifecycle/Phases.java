@@ -35,7 +35,7 @@ public final class Phases {
     static Generator of(Test test, PacedLoad load, FaultProcess faults) {
         Duration limit = test.shape().timeLimit();
         Generator operations = load.operations();
-        return FinalRounds.ending(
+        return FinalReadRounds.ending(
                 test,
                 test::clientShape,
                 last -> of(
@@ -50,12 +50,12 @@ public final class Phases {
     static Generator ending(Test test) {
         return phases(
                 onFaults(once(new Operation(RECOVER, null))),
-                onClients(FinalRounds.of(test, test.clientShape(), null)));
+                onClients(FinalReadRounds.of(test, test.clientShape(), null)));
     }
 
     /** A whole run whose load injects its faults itself. */
     static Generator after(Generator load, Test test, Supplier<Workload.Shape> sent) {
-        return FinalRounds.ending(
+        return FinalReadRounds.ending(
                 test, sent, last -> phases(load, onFaults(once(new Operation(RECOVER, null))), onClients(last)));
     }
 

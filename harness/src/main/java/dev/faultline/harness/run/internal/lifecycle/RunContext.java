@@ -7,14 +7,14 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.connection.ClientLevels;
+import dev.faultline.harness.run.connection.ClientConsistencyLevels;
 import dev.faultline.harness.run.connection.Connections;
-import dev.faultline.harness.run.internal.crashpoints.FileCalls;
+import dev.faultline.harness.run.internal.crashpoints.FileCallCollector;
 import dev.faultline.harness.run.internal.settings.NodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.store.internal.ServiceNames;
-import dev.faultline.harness.store.internal.SweepRecord;
 import dev.faultline.harness.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class RunContext {
     public final Connections connections;
     final Provider provider;
     final RunFolder folder;
-    final ClientLevels levels;
+    final ClientConsistencyLevels levels;
 
     /** Where the events go. The executor may replace it before the run. */
     public HistoryBuffer history;
@@ -47,10 +47,10 @@ public final class RunContext {
     /** For a time of the history, how much the waits until then have lengthened the load. */
     volatile LongUnaryOperator delay = now -> 0;
 
-    /** What a sweep of crash points knows from earlier ones. */
-    public SweepRecord.Earlier swept = SweepRecord.Earlier.NOTHING;
+    /** What a crash-point search knows from earlier ones. */
+    public CrashTrialsRecord.Earlier swept = CrashTrialsRecord.Earlier.NOTHING;
 
-    private @Nullable FileCalls fileCalls;
+    private @Nullable FileCallCollector fileCalls;
     private volatile boolean stopped;
 
     public RunContext(Test test, Provider provider, RunFolder folder, Progress progress, Clock clock) {
@@ -61,7 +61,7 @@ public final class RunContext {
         this.history = new HistoryBuffer(folder.history(), 0);
         this.progress = progress;
         this.clock = clock;
-        this.levels = new ClientLevels(
+        this.levels = new ClientConsistencyLevels(
                 test.system(),
                 test.workload(),
                 test.options(),
@@ -91,9 +91,9 @@ public final class RunContext {
         return DiskFault.in(test.plan()) || test.settings().has(Setting.CRASH_IMAGES);
     }
 
-    FileCalls fileCalls(Cluster cluster) {
+    FileCallCollector fileCalls(Cluster cluster) {
         if (fileCalls == null) {
-            fileCalls = new FileCalls(cluster);
+            fileCalls = new FileCallCollector(cluster);
         }
         return fileCalls;
     }

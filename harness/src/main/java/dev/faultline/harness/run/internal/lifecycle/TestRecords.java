@@ -7,11 +7,11 @@ import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.asked.AskedWorkload;
+import dev.faultline.harness.run.asked.ScriptedWorkload;
 import dev.faultline.harness.run.internal.settings.SecretOptions;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
-import dev.faultline.harness.run.judge.RunConditions;
+import dev.faultline.harness.run.internal.verdict.analysis.MeasurementInputs;
 import dev.faultline.harness.store.TestRecord;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class TestRecords {
                         + System.getProperty("os.arch"));
         if (provider.offers(Capability.LOCAL_CONTAINERS)) {
             environment.put(
-                    RunConditions.PROCESSORS,
+                    MeasurementInputs.PROCESSORS,
                     Integer.toString(Runtime.getRuntime().availableProcessors()));
         }
         String version = test.system().version(cluster.nodes().get(0));
@@ -91,7 +91,7 @@ final class TestRecords {
                 test.safetyOnly(),
                 test.system().topology(nodes),
                 pacing.isConstant() ? null : pacing.rate(),
-                pacing.openLoop() && !(test.workload() instanceof AskedWorkload<?>),
+                pacing.openLoop() && !(test.workload() instanceof ScriptedWorkload<?>),
                 texts(test.settings(), OF_FIRST_RELEASES));
     }
 

@@ -13,7 +13,7 @@ import dev.faultline.harness.store.internal.AlertFigures.OfFault;
 import dev.faultline.harness.store.internal.AlertFigures.Raised;
 import dev.faultline.harness.store.internal.AlertPoll;
 import dev.faultline.harness.store.internal.Burst;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.ServiceNames;
 import java.io.IOException;
@@ -72,9 +72,9 @@ public final class AlertAnalysis {
             }
         }
         gaps.sort(Comparator.comparingLong(Gap::from));
-        List<Episode> episodes =
-                Episode.of(new ServiceNames(topology).in(faults).faults());
-        long firstFault = Episode.nextStart(episodes, -1);
+        List<FaultEpisode> episodes =
+                FaultEpisode.of(new ServiceNames(topology).in(faults).faults());
+        long firstFault = FaultEpisode.nextStart(episodes, -1);
         List<String> early = alerts.stream()
                 .filter(alert -> alert.firedBefore(firstFault))
                 .map(Alert::title)
@@ -82,12 +82,12 @@ public final class AlertAnalysis {
                 .toList();
         List<OfFault> ofFaults = new ArrayList<>();
         for (int i = 0; i < episodes.size(); i++) {
-            ofFaults.add(ofFault(episodes.get(i), alerts, firstFault, Episode.nextStart(episodes, i)));
+            ofFaults.add(ofFault(episodes.get(i), alerts, firstFault, FaultEpisode.nextStart(episodes, i)));
         }
         return new AlertFigures(prometheus, topology, load.end(), until, alerts, gaps, load.bursts(), early, ofFaults);
     }
 
-    private static OfFault ofFault(Episode episode, List<Alert> alerts, long firstFault, long nextFault) {
+    private static OfFault ofFault(FaultEpisode episode, List<Alert> alerts, long firstFault, long nextFault) {
         long start = episode.injectStart();
         Long healed = episode.healEnd();
         List<Raised> raised = alerts.stream()

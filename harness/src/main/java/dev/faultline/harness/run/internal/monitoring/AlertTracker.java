@@ -26,11 +26,11 @@ final class AlertTracker {
     private static final long RESUME_NANOS = 10_000_000_000L;
 
     private final PrometheusRecord prometheus;
-    private final List<Life> lives = new ArrayList<>();
-    private final List<Life> open = new ArrayList<>();
+    private final List<TrackedAlert> lives = new ArrayList<>();
+    private final List<TrackedAlert> open = new ArrayList<>();
 
     /** The alerts that were active at a gap, until they may no longer be resumed. */
-    private final Map<Life, Long> interrupted = new HashMap<>();
+    private final Map<TrackedAlert, Long> interrupted = new HashMap<>();
 
     private final List<Gap> gaps = new ArrayList<>();
     private final Map<String, Integer> latestGap = new HashMap<>();
@@ -38,7 +38,7 @@ final class AlertTracker {
     private @Nullable String error;
     private long observedUntil = Long.MIN_VALUE;
 
-    private static final class Life {
+    private static final class TrackedAlert {
         final String name;
         final Between active;
         Map<String, String> labels;
@@ -49,7 +49,7 @@ final class AlertTracker {
         @Nullable
         Between cleared;
 
-        Life(Active alert, Between active) {
+        TrackedAlert(Active alert, Between active) {
             this.name = alert.alert();
             this.labels = alert.labels();
             this.active = active;
@@ -100,7 +100,7 @@ final class AlertTracker {
         error = null;
     }
 
-    private void interrupt(Life life, AlertPoll poll) {
+    private void interrupt(TrackedAlert life, AlertPoll poll) {
         long interval = PrometheusRecord.interval(prometheus.alertRules(life.name));
         interrupted.put(life, poll.received() + RESUME_NANOS + 2 * interval);
     }
@@ -119,14 +119,14 @@ final class AlertTracker {
 
     private void follow(AlertPoll poll, Between now) {
         interrupted.values().removeIf(until -> until < poll.sent());
-        List<Life> gone = new ArrayList<>(open);
+        List<TrackedAlert> gone = new ArrayList<>(open);
         gone.removeIf(life -> poll.active().stream().anyMatch(life::is));
         for (Active alert : poll.active()) {
-            Life life = open.stream()
+            TrackedAlert life = open.stream()
                     .filter(known -> known.is(alert))
                     .findFirst()
                     .orElseGet(() -> {
-                        Life found = predecessor(alert, gone).orElseGet(() -> begin(alert, now));
+                        TrackedAlert found = predecessor(alert, gone).orElseGet(() -> begin(alert, now));
                         found.labels = alert.labels();
                         found.cleared = null;
                         if (!gone.remove(found)) {
@@ -142,7 +142,7 @@ final class AlertTracker {
         open.removeAll(gone);
     }
 
-    private Optional<Life> predecessor(Active alert, List<Life> gone) {
+    private Optional<TrackedAlert> predecessor(Active alert, List<TrackedAlert> gone) {
         return lives.stream()
                 .filter(life -> interrupted.containsKey(life) && life.is(alert))
                 .findFirst()
@@ -151,8 +151,8 @@ final class AlertTracker {
                         .findFirst());
     }
 
-    private Life begin(Active alert, Between now) {
-        Life life = new Life(alert, now);
+    private TrackedAlert begin(Active alert, Between now) {
+        TrackedAlert life = new TrackedAlert(alert, now);
         lives.add(life);
         return life;
     }

@@ -20,7 +20,7 @@ public final class Monitor implements Participant {
     private final Progress progress;
     private final String image;
     private @Nullable Ready prometheus;
-    private @Nullable Recording recording;
+    private @Nullable PrometheusRecorder recording;
 
     /** Builds the image of Prometheus if it is missing. */
     public Monitor(Test test, Provider provider, RunFolder folder, Progress progress, BooleanSupplier stopped) {
@@ -64,7 +64,7 @@ public final class Monitor implements Participant {
 
     @Override
     public void loadStarted(Field field, long origin) {
-        recording = prometheus == null ? null : new Recording(prometheus, folder, origin);
+        recording = prometheus == null ? null : new PrometheusRecorder(prometheus, folder, origin);
     }
 
     /** Keeps watching for as long as the alerts of these faults need. */

@@ -7,7 +7,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.docker.Neighbour;
-import dev.faultline.harness.run.internal.monitoring.Hosts.Host;
+import dev.faultline.harness.run.internal.monitoring.ContainerLookup.Host;
 import dev.faultline.harness.system.Monitoring;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -40,7 +40,7 @@ record PrometheusContainer(String image, List<String> command, Map<String, byte[
     }
 
     /** @param system the name of the job for an endpoint on all nodes */
-    static PrometheusContainer server(String image, Monitoring monitoring, Hosts hosts, String system) {
+    static PrometheusContainer server(String image, Monitoring monitoring, ContainerLookup hosts, String system) {
         Map<String, byte[]> files = new LinkedHashMap<>();
         // JSON is YAML, and needs no quoting of its own.
         ObjectNode config = JsonNodeFactory.instance.objectNode();
@@ -71,7 +71,7 @@ record PrometheusContainer(String image, List<String> command, Map<String, byte[
     }
 
     /** Targets are addresses, because the name of a service resolves to all its replicas. */
-    private static void addJob(ArrayNode jobs, Endpoint endpoint, Hosts hosts, String system) {
+    private static void addJob(ArrayNode jobs, Endpoint endpoint, ContainerLookup hosts, String system) {
         String byDefault = endpoint.target().isEmpty() ? system : endpoint.target();
         ObjectNode job =
                 jobs.addObject().put("job_name", "scrape-" + jobs.size()).put("metrics_path", endpoint.path());

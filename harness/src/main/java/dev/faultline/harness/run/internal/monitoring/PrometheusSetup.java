@@ -12,7 +12,7 @@ import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.internal.alert.AlertObjective;
-import dev.faultline.harness.run.internal.monitoring.Hosts.Host;
+import dev.faultline.harness.run.internal.monitoring.ContainerLookup.Host;
 import dev.faultline.harness.run.internal.monitoring.PrometheusApi.RuleState;
 import dev.faultline.harness.run.internal.monitoring.PrometheusApi.Target;
 import dev.faultline.harness.secret.Secrets;
@@ -83,7 +83,7 @@ final class PrometheusSetup {
      * @throws MonitoringException if a rule file, an endpoint, an expression or the name of an alert is wrong
      */
     Optional<Ready> start(String image, Cluster cluster, SystemUnderTest system, BooleanSupplier stopped) {
-        Hosts hosts = new Hosts(cluster, system.topology(cluster.names()));
+        ContainerLookup hosts = new ContainerLookup(cluster, system.topology(cluster.names()));
         Endpoint endpoint = Endpoint.ofPrometheus(own ? monitoring.prometheus() : "prometheus");
         Host host = own ? single(hosts.named(option, endpoint.target())) : null;
         PrometheusContainer container = host == null

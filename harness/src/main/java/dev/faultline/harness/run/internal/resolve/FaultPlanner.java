@@ -43,7 +43,7 @@ public final class FaultPlanner {
     private final FaultSelection selection;
 
     public FaultPlanner(TestSettings settings, SystemUnderTest system, int nodes, ProviderSupport provider) {
-        Allowed.faultTimes(settings);
+        SettingChecks.faultTimes(settings);
         this.settings = settings;
         this.system = system;
         this.selection = new FaultSelection(settings, system, nodes, provider);
@@ -62,7 +62,7 @@ public final class FaultPlanner {
 
     /** The faults of the schedule if there is one, and otherwise a mix that the seed draws. */
     public Chosen plan(Seed seed) {
-        Duration timeLimit = Allowed.time("--time-limit", settings.get(Setting.TIME_LIMIT));
+        Duration timeLimit = SettingChecks.time("--time-limit", settings.get(Setting.TIME_LIMIT));
         TimingOptions.requireSupport(selection);
         if (!settings.has(Setting.SCHEDULE)) {
             return mixed(timeLimit, seed);
@@ -73,8 +73,8 @@ public final class FaultPlanner {
     }
 
     private Chosen mixed(Duration timeLimit, Seed seed) {
-        TargetWords aims = aims(settings.get(Setting.TARGETS));
-        Variants variants = new Variants();
+        TargetOptionParser aims = aims(settings.get(Setting.TARGETS));
+        RequestedFaultVariants variants = new RequestedFaultVariants();
         List<Share> shares = forFailover(selection.shares(aims, variants), timeLimit);
         List<FaultKind> drawn = kindsOf(shares);
         int overlap = settings.get(Setting.OVERLAP);
@@ -101,11 +101,11 @@ public final class FaultPlanner {
 
     /** Every shape of the named kinds once, or of all default kinds if none is named. */
     public Chosen eachOnce(Seed seed) {
-        TargetWords aims =
+        TargetOptionParser aims =
                 aims(settings.isDefault(Setting.TARGETS) ? List.of(Target.ONE.word()) : settings.get(Setting.TARGETS));
         List<FaultKind> chosen = settings.isDefault(Setting.FAULTS)
                 ? selection.possible().stream().map(aims::aim).toList()
-                : kindsOf(selection.shares(aims, new Variants()));
+                : kindsOf(selection.shares(aims, new RequestedFaultVariants()));
         selection.requireUse(Faults.names(chosen));
         FaultPlan plan =
                 FaultPlan.each(chosen, settings.get(Setting.FAULT_INTERVAL).plus(RECONNECT_TIME), seed);
@@ -130,9 +130,9 @@ public final class FaultPlanner {
         return new FaultPlan(kept, plan.gap(), plan.patience());
     }
 
-    private TargetWords aims(List<String> words) {
+    private TargetOptionParser aims(List<String> words) {
         List<String> nodes = NodeNames.of(selection.nodes());
-        return new TargetWords(words, system.topology(nodes), nodes);
+        return new TargetOptionParser(words, system.topology(nodes), nodes);
     }
 
     private static List<FaultKind> kindsOf(List<Share> shares) {
@@ -166,7 +166,7 @@ public final class FaultPlanner {
             String names = shares.stream()
                     .map(share -> String.join("+", Faults.names(share.kinds())))
                     .collect(Collectors.joining(", "));
-            Duration enough = Collections.max(List.of(needed, timeForEach(forFailover(shares, Allowed.TIME_MAX))))
+            Duration enough = Collections.max(List.of(needed, timeForEach(forFailover(shares, SettingChecks.TIME_MAX))))
                     .plus(RECOVERY_TIME.multipliedBy(shares.size()));
             throw new TimeLimitException(
                     "--time-limit: injecting each of " + names + " once takes "

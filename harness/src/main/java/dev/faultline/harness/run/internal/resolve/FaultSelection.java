@@ -12,7 +12,7 @@ import dev.faultline.harness.fault.internal.certificate.CertificateKind;
 import dev.faultline.harness.fault.network.Lossy;
 import dev.faultline.harness.fault.process.Killing;
 import dev.faultline.harness.option.Words;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -66,7 +66,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
     }
 
     /** The kinds of {@code --faults}, with their shapes, targets, weights and limits. */
-    List<Share> shares(TargetWords aims, Variants variants) {
+    List<Share> shares(TargetOptionParser aims, RequestedFaultVariants variants) {
         Map<String, Share> shares = new LinkedHashMap<>();
         for (String word : settings.get(Setting.FAULTS)) {
             String[] parts = word.split("=", 2);
@@ -108,7 +108,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
         }
     }
 
-    private FaultKind aimed(String word, TargetWords aims) {
+    private FaultKind aimed(String word, TargetOptionParser aims) {
         String[] parts = word.split("@", 2);
         FaultKind kind = kind(parts[0]);
         FaultKind aimed = parts.length == 1 ? aims.aim(kind) : aims.aim(kind, parts[1]);
@@ -185,7 +185,7 @@ record FaultSelection(TestSettings settings, SystemUnderTest system, int nodes, 
     private FaultKind adapted(FaultKind kind) {
         if (kind instanceof Killing kill
                 && provider.offers(Capability.VIRTUAL_TIME)
-                && Behavior.of(settings.get(Setting.OPTIONS)).aimsKillsAtUnsyncedData()) {
+                && ReleaseBehavior.of(settings.get(Setting.OPTIONS)).aimsKillsAtUnsyncedData()) {
             return kill.inSimulation();
         }
         return kind instanceof Lossy lossy && settings.get(Setting.RAPID)

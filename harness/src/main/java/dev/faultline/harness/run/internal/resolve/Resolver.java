@@ -9,9 +9,9 @@ import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Version;
-import dev.faultline.harness.run.asked.AskedFile;
+import dev.faultline.harness.run.asked.ScriptedOperationsFile;
 import dev.faultline.harness.run.internal.backup.BackupOption;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.monitoring.MonitoringOptions;
 import dev.faultline.harness.run.internal.resolve.FaultPlanner.Chosen;
 import dev.faultline.harness.run.internal.routing.Routing;
@@ -48,7 +48,7 @@ public record Resolver(
 
     /** The system's own defaults. */
     private static TestSettings statedBy(SystemUnderTest system, TestSettings given) {
-        if (!Behavior.of(given.get(Setting.OPTIONS)).usesSystemDefaults()) {
+        if (!ReleaseBehavior.of(given.get(Setting.OPTIONS)).usesSystemDefaults()) {
             return TestSettings.DEFAULTS;
         }
         OptionalDouble rate = system.usualRate();
@@ -69,9 +69,9 @@ public record Resolver(
             throw new IllegalArgumentException("--workload: " + workload.name() + " does not run on " + system.name());
         }
         Timeouts.requireValid(System.getenv());
-        Allowed.nodes(nodes(), system);
+        SettingChecks.nodes(nodes(), system);
         Pacing pacing = settings.pacing();
-        Allowed.rate(pacing);
+        SettingChecks.rate(pacing);
         if (settings.get(Setting.CAPTURE) && !provider.offers(Capability.LOCAL_CONTAINERS)) {
             throw new IllegalArgumentException("--capture: needs provider docker, not " + provider.name());
         }
@@ -79,10 +79,10 @@ public record Resolver(
         Chosen faults = eachFaultOnce ? planner.eachOnce(seed.fork("faults")) : planner.plan(seed.fork("faults"));
         Duration time =
                 eachFaultOnce ? faults.plan().timeNeeded(FaultPlanner.RECOVERY_TIME) : settings.get(Setting.TIME_LIMIT);
-        int clients = Allowed.clients(concurrency(), NodeNames.entryCount(system, nodes()), workload);
+        int clients = SettingChecks.clients(concurrency(), NodeNames.entryCount(system, nodes()), workload);
         Workload<?> load = settings.has(Setting.SCHEDULE) ? scheduledLoad(clients) : workload;
-        List<Objective> objectives = Allowed.objectives(settings.get(Setting.OBJECTIVES));
-        Allowed.drills(objectives, pacing.openLoop(), settings.has(Setting.BACKUP_AT));
+        List<Objective> objectives = SettingChecks.objectives(settings.get(Setting.OBJECTIVES));
+        SettingChecks.drills(objectives, pacing.openLoop(), settings.has(Setting.BACKUP_AT));
         settings.find(Setting.BACKUP_AT)
                 .ifPresent(at -> BackupOption.validate(
                         at, time, provider.name(), provider::offers, system, load, faults.plan()));
@@ -111,10 +111,10 @@ public record Resolver(
 
     private void checkSingleValues() {
         for (Setting<Duration> time : Setting.positiveTimes()) {
-            settings.find(time).ifPresent(value -> Allowed.time(time.name(), value));
+            settings.find(time).ifPresent(value -> SettingChecks.time(time.name(), value));
         }
-        settings.find(Setting.LATENCY).ifPresent(mean -> Allowed.latency(mean, provider));
-        settings.find(Setting.EXPECT).ifPresent(Allowed::verdict);
+        settings.find(Setting.LATENCY).ifPresent(mean -> SettingChecks.latency(mean, provider));
+        settings.find(Setting.EXPECT).ifPresent(SettingChecks::verdict);
     }
 
     /** The settings that a command must state to repeat the test, with variables in place of secrets. */
@@ -157,7 +157,7 @@ public record Resolver(
     }
 
     private Options options() {
-        Options declared = Allowed.options(settings.get(Setting.OPTIONS), system, workload);
+        Options declared = SettingChecks.options(settings.get(Setting.OPTIONS), system, workload);
         Options chosen = declared.withDefaults(workload.defaults(system, declared));
         Routing.of(system, workload, chosen).requireFits(system, workload, chosen, nodes());
         return chosen;
@@ -165,7 +165,7 @@ public record Resolver(
 
     private Workload<?> scheduledLoad(int clients) {
         try {
-            return AskedFile.read(settings.get(Setting.SCHEDULE), clients)
+            return ScriptedOperationsFile.read(settings.get(Setting.SCHEDULE), clients)
                     .<Workload<?>>map(script -> script.of(workload))
                     .orElse(workload);
         } catch (IllegalArgumentException e) {

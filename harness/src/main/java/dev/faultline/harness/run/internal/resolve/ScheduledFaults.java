@@ -75,7 +75,7 @@ record ScheduledFaults(Path file, FaultSelection selection) {
     /** When the last fault of a schedule ends; empty if the schedule is rejected whatever the time limit. */
     private static Optional<Duration> endWithoutLimit(Function<Duration, List<Scheduled>> within) {
         try {
-            return within.apply(Allowed.TIME_MAX).stream()
+            return within.apply(SettingChecks.TIME_MAX).stream()
                     .map(fault ->
                             fault.end().plus(fault.trigger().map(Trigger::delay).orElse(Duration.ZERO)))
                     .max(Comparator.naturalOrder());

@@ -10,7 +10,7 @@ import dev.faultline.harness.fault.Trigger;
 import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.fault.internal.trap.TrapWatcher;
-import dev.faultline.harness.fault.internal.trigger.Pace;
+import dev.faultline.harness.fault.internal.trigger.FaultPacing;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.internal.RequestBursts;
@@ -37,8 +37,8 @@ public final class TimingOptions {
     private TimingOptions() {}
 
     /** The pace of a test whose settings have been resolved. */
-    public static Pace pace(TestSettings settings, SystemUnderTest system, int nodes) {
-        return new Pace(
+    public static FaultPacing pace(TestSettings settings, SystemUnderTest system, int nodes) {
+        return new FaultPacing(
                 settings.get(Setting.RAPID),
                 settings.find(Setting.FIRST_FAULT).orElse(Duration.ZERO),
                 settings.get(Setting.FINAL_RESTART),
@@ -99,7 +99,7 @@ public final class TimingOptions {
     static FaultPlan addTo(FaultPlan plan, FaultSelection selection, Seed seed) {
         TestSettings settings = selection.settings();
         List<String> nodes = NodeNames.of(selection.nodes());
-        Pace pacing = pace(settings, selection.system(), nodes.size());
+        FaultPacing pacing = pace(settings, selection.system(), nodes.size());
         Duration limit = settings.get(Setting.TIME_LIMIT);
         if (pacing.firstFault().isNegative() || pacing.firstFault().compareTo(limit) >= 0) {
             throw new IllegalArgumentException("--first-fault: must be less than the --time-limit of "
@@ -115,7 +115,7 @@ public final class TimingOptions {
                 .filter(word -> settings.get(Setting.TARGETS).equals(List.of(word)));
         for (String text : settings.get(Setting.TRAP)) {
             int number = entries.size() + 1;
-            Scheduled trap = TrapWords.read(
+            Scheduled trap = TrapOptionParser.read(
                     text,
                     number,
                     pacing.firstFault(),
@@ -128,7 +128,7 @@ public final class TimingOptions {
         }
         requireTriggers(Setting.TRAP.name(), entries, selection);
         if (pacing.sweeps()) {
-            TrapWords.requireSweep(plan, selection);
+            TrapOptionParser.requireSweep(plan, selection);
         }
         if (pacing.finalRestart()) {
             selection.requireKind(Setting.FINAL_RESTART.name(), "kill");

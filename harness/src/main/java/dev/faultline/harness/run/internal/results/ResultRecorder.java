@@ -118,7 +118,7 @@ public final class ResultRecorder {
 
     /** The commit of the system's project, if it is known. */
     public synchronized @Nullable String commit(SystemUnderTest system) {
-        return commits.computeIfAbsent(Commit.project(system), project -> Commit.of(project, environment))
+        return commits.computeIfAbsent(ProjectCommit.project(system), project -> ProjectCommit.of(project, environment))
                 .orElse(null);
     }
 

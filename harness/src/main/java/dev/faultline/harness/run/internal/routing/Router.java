@@ -15,10 +15,10 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  */
 public final class Router {
     /** A thread's node, and how often the thread has moved. */
-    private record Seat(Node node, long moves) {}
+    private record Assignment(Node node, long moves) {}
 
     private final List<Node> entry;
-    private final AtomicReferenceArray<Seat> seats;
+    private final AtomicReferenceArray<Assignment> seats;
     private volatile List<Node> candidates;
     private boolean pinned;
 
@@ -45,9 +45,9 @@ public final class Router {
     public Invocation route(Invocation invocation) {
         int thread = invocation.thread();
         Node chosen = choose(thread);
-        Seat seat = seats.get(thread);
+        Assignment seat = seats.get(thread);
         if (seat == null || !seat.node.name().equals(chosen.name())) {
-            seat = new Seat(chosen, seat == null ? 0 : seat.moves + 1);
+            seat = new Assignment(chosen, seat == null ? 0 : seat.moves + 1);
             seats.set(thread, seat);
         }
         if (seat.moves == 0) {

@@ -6,7 +6,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.internal.RequestBursts;
 import dev.faultline.harness.option.internal.WaitForFailover;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.settings.ExtendLoad;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -37,7 +37,7 @@ public enum Routing {
     /**
      * The options of a system and a workload, with {@code routing}, {@code extend-load}, {@code wait-for-failover},
      * {@code request-bursts}
-     * and the option of an old {@link Behavior} if they are among the given names. A run that asks for none of them
+     * and the option of an old {@link ReleaseBehavior} if they are among the given names. A run that asks for none of them
      * therefore stores and shows no such option.
      */
     public static List<Option> withOptionsOf(SystemUnderTest system, Workload<?> workload, Set<String> given) {
@@ -45,7 +45,11 @@ public enum Routing {
         return Stream.of(
                         declared(system, workload),
                         added ? Stream.of(OPTION) : Stream.<Option>empty(),
-                        Stream.of(ExtendLoad.OPTION, WaitForFailover.OPTION, RequestBursts.OPTION, Behavior.OPTION)
+                        Stream.of(
+                                        ExtendLoad.OPTION,
+                                        WaitForFailover.OPTION,
+                                        RequestBursts.OPTION,
+                                        ReleaseBehavior.OPTION)
                                 .filter(option -> given.contains(option.name())))
                 .flatMap(options -> options)
                 .toList();

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.settings;
 
 import dev.faultline.harness.option.Option;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import java.util.Map;
 
 /** Whether the load goes on past the time limit for a requested fault that has not been injected yet. */
@@ -14,6 +14,7 @@ public final class ExtendLoad {
 
     /** Whether a run with these options extends its load. */
     public static boolean isOn(Map<String, String> options) {
-        return !"no".equals(options.get(OPTION.name())) && Behavior.of(options).extendsLoad();
+        return !"no".equals(options.get(OPTION.name()))
+                && ReleaseBehavior.of(options).extendsLoad();
     }
 }

@@ -1,22 +1,22 @@
 package dev.faultline.harness.run.internal.settings;
 
-import static dev.faultline.harness.run.internal.settings.Syntax.file;
-import static dev.faultline.harness.run.internal.settings.Syntax.flag;
-import static dev.faultline.harness.run.internal.settings.Syntax.list;
-import static dev.faultline.harness.run.internal.settings.Syntax.listOrNone;
-import static dev.faultline.harness.run.internal.settings.Syntax.pairs;
-import static dev.faultline.harness.run.internal.settings.Syntax.rate;
-import static dev.faultline.harness.run.internal.settings.Syntax.repeated;
-import static dev.faultline.harness.run.internal.settings.Syntax.repeatedLists;
-import static dev.faultline.harness.run.internal.settings.Syntax.text;
-import static dev.faultline.harness.run.internal.settings.Syntax.textOrEmpty;
-import static dev.faultline.harness.run.internal.settings.Syntax.time;
-import static dev.faultline.harness.run.internal.settings.Syntax.timeOrEmpty;
-import static dev.faultline.harness.run.internal.settings.Syntax.whole;
-import static dev.faultline.harness.run.internal.settings.Syntax.yesOrNo;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.file;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.flag;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.list;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.listOrNone;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.pairs;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.rate;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.repeated;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.repeatedLists;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.text;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.textOrEmpty;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.time;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.timeOrEmpty;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.whole;
+import static dev.faultline.harness.run.internal.settings.SettingSyntax.yesOrNo;
 
 import dev.faultline.harness.generator.Pacing;
-import dev.faultline.harness.store.internal.Decision;
+import dev.faultline.harness.store.internal.TimingDecision;
 import dev.faultline.harness.system.internal.NamedCheck;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,12 +68,12 @@ public final class Setting<T> {
     public static final Setting<Duration> FIRST_FAULT = row("--first-fault", null, time());
     public static final Setting<Boolean> FINAL_RESTART = row("--final-restart", "false", flag());
     public static final Setting<Boolean> RAPID = row("--rapid", "false", flag());
-    public static final Setting<Integer> MAX_ERRORS = row("--max-errors", "10%", Syntax.percent());
+    public static final Setting<Integer> MAX_ERRORS = row("--max-errors", "10%", SettingSyntax.percent());
     public static final Setting<Duration> CRASH_IMAGES = positive(row("--crash-images", null, time()));
     public static final Setting<List<String>> CRASH_SHAPES = row("--crash-shapes", "lose,torn,reorder", list());
 
     /** The checks that a test states in Java. They have no option, and so no row in the table. */
-    public static final Setting<List<NamedCheck>> CHECKS = new Setting<>("checks", null, Syntax.objects());
+    public static final Setting<List<NamedCheck>> CHECKS = new Setting<>("checks", null, SettingSyntax.objects());
 
     /** Whether controls may run on nodes that Faultline does not remove. */
     public static final Setting<Boolean> ALLOW_CONTROLS = new Setting<>("allowControls", "false", flag());
@@ -82,7 +82,8 @@ public final class Setting<T> {
     public static final Setting<Boolean> STRICT_ASSERTIONS = new Setting<>("strictAssertions", null, yesOrNo());
 
     /** The decisions that a replay follows. They have no option either. */
-    public static final Setting<List<Decision>> DECISIONS = new Setting<>("decisions", null, Syntax.objects());
+    public static final Setting<List<TimingDecision>> DECISIONS =
+            new Setting<>("decisions", null, SettingSyntax.objects());
 
     /** The settings that decide which random faults are drawn. A schedule excludes them. */
     public static final List<Setting<?>> OF_RANDOM_FAULTS = List.of(
@@ -90,17 +91,17 @@ public final class Setting<T> {
 
     private final String name;
     private final @Nullable String defaultText;
-    private final Syntax<T> syntax;
+    private final SettingSyntax<T> syntax;
     private final @Nullable T byDefault;
 
-    private Setting(String name, @Nullable String defaultText, Syntax<T> syntax) {
+    private Setting(String name, @Nullable String defaultText, SettingSyntax<T> syntax) {
         this.name = name;
         this.defaultText = defaultText;
         this.syntax = syntax;
         this.byDefault = defaultText == null ? syntax.empty() : syntax.parse(name, null, defaultText);
     }
 
-    private static <T> Setting<T> row(String name, @Nullable String defaultText, Syntax<T> syntax) {
+    private static <T> Setting<T> row(String name, @Nullable String defaultText, SettingSyntax<T> syntax) {
         Setting<T> setting = new Setting<>(name, defaultText, syntax);
         TABLE.put(name, setting);
         return setting;
@@ -141,7 +142,7 @@ public final class Setting<T> {
         return byDefault;
     }
 
-    Syntax<T> syntax() {
+    SettingSyntax<T> syntax() {
         return syntax;
     }
 

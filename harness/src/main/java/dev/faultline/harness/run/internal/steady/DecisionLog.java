@@ -1,6 +1,6 @@
 package dev.faultline.harness.run.internal.steady;
 
-import dev.faultline.harness.store.internal.Decision;
+import dev.faultline.harness.store.internal.TimingDecision;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -14,11 +14,11 @@ import java.util.Map;
  * recorded answer to a question the rules decide again, so that a replay which has taken another course still ends.
  */
 public final class DecisionLog {
-    private final Map<String, Deque<Decision>> toFollow = new HashMap<>();
-    private final Map<String, Deque<Decision>> decided = new LinkedHashMap<>();
+    private final Map<String, Deque<TimingDecision>> toFollow = new HashMap<>();
+    private final Map<String, Deque<TimingDecision>> decided = new LinkedHashMap<>();
 
     /** @param recorded the decisions of the run that this one replays; empty for a new run */
-    public DecisionLog(List<Decision> recorded) {
+    public DecisionLog(List<TimingDecision> recorded) {
         recorded.forEach(decision -> on(decision.question(), toFollow).add(decision));
     }
 
@@ -29,10 +29,10 @@ public final class DecisionLog {
 
     /** The same for an answer in nanoseconds. */
     public synchronized long decide(String question, long now, long byRules) {
-        Deque<Decision> earlier = on(question, decided);
-        Decision last = earlier.peekLast();
+        Deque<TimingDecision> earlier = on(question, decided);
+        TimingDecision last = earlier.peekLast();
         int repeats = last != null && last.until() == now ? last.repeats() + 1 : 0;
-        Deque<Decision> recorded = on(question, toFollow);
+        Deque<TimingDecision> recorded = on(question, toFollow);
         while (!recorded.isEmpty() && recorded.element().endsBefore(now, repeats)) {
             recorded.remove();
         }
@@ -40,16 +40,16 @@ public final class DecisionLog {
         if (last != null && last.answer() == answer) {
             earlier.removeLast();
         }
-        earlier.add(new Decision(question, answer, now, repeats));
+        earlier.add(new TimingDecision(question, answer, now, repeats));
         return answer;
     }
 
     /** The decisions so far, by question and then by time. */
-    public synchronized List<Decision> decisions() {
+    public synchronized List<TimingDecision> decisions() {
         return decided.values().stream().flatMap(Deque::stream).toList();
     }
 
-    private static Deque<Decision> on(String question, Map<String, Deque<Decision>> decisions) {
+    private static Deque<TimingDecision> on(String question, Map<String, Deque<TimingDecision>> decisions) {
         return decisions.computeIfAbsent(question, any -> new ArrayDeque<>());
     }
 }

@@ -33,13 +33,13 @@ final class KindCounts {
     /** Errors may contain values or IDs, so only this many different ones are counted for each node. */
     private static final int ERRORS_MAX = 100;
 
-    private final Map<String, Requests> byNode = new TreeMap<>();
+    private final Map<String, NodeRequestCounts> byNode = new TreeMap<>();
     private final Map<String, Map<String, Long>> errors = new TreeMap<>();
     private Attempts all = Attempts.NONE;
 
     void add(String node, boolean served, String error) {
         all = all.plus(served);
-        byNode.computeIfAbsent(node, any -> new Requests()).add(served);
+        byNode.computeIfAbsent(node, any -> new NodeRequestCounts()).add(served);
         Map<String, Long> ofNode = errors.computeIfAbsent(node, any -> new LinkedHashMap<>());
         if (!served && (ofNode.size() < ERRORS_MAX || ofNode.containsKey(error))) {
             ofNode.merge(error, 1L, Long::sum);
@@ -70,9 +70,10 @@ final class KindCounts {
      * Errors at the start are forgiven after enough successes in a row. Each relapse gives a flaky system another chance
      * of a lucky series, so the required length grows with the logarithm of their number.
      */
-    private boolean isSteady(Requests node, double tolerated) {
-        long chances = byNode.values().stream().mapToLong(Requests::relapses).sum()
-                + Math.min(1, node.all().failed());
+    private boolean isSteady(NodeRequestCounts node, double tolerated) {
+        long chances =
+                byNode.values().stream().mapToLong(NodeRequestCounts::relapses).sum()
+                        + Math.min(1, node.all().failed());
         double needed = Math.max(1, StrictMath.log1p((double) chances) / StrictMath.log(2) / tolerated);
         double share = node.all().sent() >= LARGE_SAMPLE
                 ? node.all().share()
@@ -80,7 +81,7 @@ final class KindCounts {
         return (double) node.servedInARow() >= needed || (!node.hasStopped() && share >= 1 - tolerated);
     }
 
-    private boolean serves(Requests node, double tolerated) {
+    private boolean serves(NodeRequestCounts node, double tolerated) {
         return !node.hasStopped()
                 && (node.relapses() == 0
                         || isSteady(node, tolerated)
@@ -120,12 +121,12 @@ final class KindCounts {
      * that are not clearly worse than the best.
      */
     Optional<Unhealthy> below(double required, String kind) {
-        Map.Entry<String, Requests> best = Collections.max(
+        Map.Entry<String, NodeRequestCounts> best = Collections.max(
                 byNode.entrySet(),
                 Comparator.comparingDouble(node -> node.getValue().all().shareAtLeast()));
         Attempts bestCounts = best.getValue().all();
         Attempts pooled = byNode.values().stream()
-                .map(Requests::all)
+                .map(NodeRequestCounts::all)
                 .filter(node -> (node.served() > 0 || bestCounts.served() == 0)
                         && node.shareAtMost() >= bestCounts.shareAtLeast())
                 .reduce(Attempts.NONE, Attempts::plus);

@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.steady;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.client.Workload;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.store.internal.UnknownNode;
@@ -26,7 +26,7 @@ public final class LoadWatch {
     private final Set<String> answers;
     private final SteadyState steady;
     private final boolean routed;
-    private final @Nullable FittedRate rate;
+    private final @Nullable AdaptiveRate rate;
     private final BitSet starting = new BitSet();
     private final BitSet started = new BitSet();
 
@@ -53,7 +53,7 @@ public final class LoadWatch {
      * @param routed whether clients move between nodes
      * @param rate null if the rate must not be lowered
      */
-    public LoadWatch(Workload<?> workload, SteadyState steady, boolean routed, @Nullable FittedRate rate) {
+    public LoadWatch(Workload<?> workload, SteadyState steady, boolean routed, @Nullable AdaptiveRate rate) {
         this.reads = workload.reads();
         this.answers = workload.answers();
         this.steady = steady;
@@ -95,7 +95,7 @@ public final class LoadWatch {
     /** Counts an operation that needs the cluster. */
     public void completed(Operation operation, boolean beforeFaults) {
         if (beforeFaults) {
-            boolean served = Reply.to(operation, answers).serves();
+            boolean served = ReplyCategory.to(operation, answers).serves();
             steady.add(RequestKind.of(operation), nodeOf(operation), served, String.valueOf(operation.error()));
         } else {
             steady.end(operation.completedAt());

@@ -29,18 +29,18 @@ final class ApplicationRules {
 
     private ApplicationRules() {}
 
-    static List<Result> didWork(StoredRun run) {
+    static List<RuleResult> didWork(StoredRun run) {
         return run.workload() instanceof ChecksNoData
                         && run.checks().stream()
                                 .allMatch(check -> check.turnedTrue().isEmpty())
                 ? List.of(
-                        new Result.Doubt(
+                        new RuleResult.Doubt(
                                 Cause.LOAD_WITHOUT_EFFECT,
                                 "nothing shows that your load did any work: add a sometimes check that it turns from false to true"))
                 : List.of();
     }
 
-    static List<Result> usedTheContainers(StoredRun run) {
+    static List<RuleResult> usedTheContainers(StoredRun run) {
         Optional<ContainerTraffic> traffic = ContainerTraffic.read(run.folder());
         if (traffic.isEmpty()) {
             return List.of();
@@ -67,7 +67,7 @@ final class ApplicationRules {
                                 ? ""
                                 : ", or too little to tell it from heartbeats";
                 // One fault is enough: a broken pool misses all later ones, which would crowd out the real cause.
-                return List.of(new Result.Doubt(
+                return List.of(new RuleResult.Doubt(
                         Cause.LOAD_MISSED_FAULT,
                         "your load sent nothing to " + String.join(" ", targets) + " during " + fault.name() + " ("
                                 + fault.summary() + ")" + heartbeats));
@@ -100,7 +100,7 @@ final class ApplicationRules {
     }
 
     /** An application that falls back silently keeps serving without a container, and so shows nothing about it. */
-    static List<Result> usedTheContainersAgain(StoredRun run) {
+    static List<RuleResult> usedTheContainersAgain(StoredRun run) {
         long healed = UnexplainedErrors.lastHeal(run.faults());
         Map<String, Long> lastUse = new TreeMap<>();
         ContainerTraffic.read(run.folder())
@@ -108,7 +108,7 @@ final class ApplicationRules {
                         traffic.ofLoad().forEach(sample -> lastUse.merge(sample.node(), sample.to(), Math::max)));
         return lastUse.entrySet().stream()
                 .filter(use -> use.getValue() < healed)
-                .<Result>map(use -> new Result.NotChecked(
+                .<RuleResult>map(use -> new RuleResult.NotChecked(
                         "the recovery of " + run.test().topology().nameOf(use.getKey())
                                 + " (your application sent it nothing after the faults)"))
                 .toList();

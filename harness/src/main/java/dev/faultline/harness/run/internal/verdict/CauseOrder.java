@@ -1,6 +1,6 @@
 package dev.faultline.harness.run.internal.verdict;
 
-import dev.faultline.harness.run.internal.verdict.Result.Doubt;
+import dev.faultline.harness.run.internal.verdict.RuleResult.Doubt;
 import dev.faultline.harness.store.CauseGroup;
 import dev.faultline.harness.store.ClaimRecord.State;
 import dev.faultline.harness.store.VerdictRecord.Reason;
@@ -39,7 +39,7 @@ final class CauseOrder {
         return sorted(claims, State.VIOLATED).stream().map(Entry::reason).toList();
     }
 
-    static List<Reason> ofUnknown(List<ClaimResults> claims, Optional<Starvation.Notice> machine) {
+    static List<Reason> ofUnknown(List<ClaimResults> claims, Optional<CpuStarvation.Notice> machine) {
         List<Entry> entries = sorted(claims, State.NOT_SHOWN);
         // A failure of the system or of the setup is the reason why evidence is missing.
         if (entries.stream().anyMatch(entry -> entry.cause().compareTo(Cause.INCIDENT) <= 0)) {
@@ -68,6 +68,6 @@ final class CauseOrder {
         Map<String, List<String>> byCode = new LinkedHashMap<>();
         causes.forEach(cause ->
                 byCode.computeIfAbsent(cause.code(), code -> new ArrayList<>()).add(cause.sentence()));
-        return byCode.values().stream().map(Results::joined).collect(Collectors.joining("; "));
+        return byCode.values().stream().map(VerdictResults::joined).collect(Collectors.joining("; "));
     }
 }

@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 final class CheckRules {
     private CheckRules() {}
 
-    static List<Result> held(StoredRun run) {
+    static List<RuleResult> held(StoredRun run) {
         if (run.checks().isEmpty()) {
-            return Result.exempt("no check was declared");
+            return RuleResult.exempt("no check was declared");
         }
-        List<Result> results = new ArrayList<>();
+        List<RuleResult> results = new ArrayList<>();
         Map<String, String> violations = new LinkedHashMap<>();
         List<CheckHistory> held = new ArrayList<>();
         List<CheckHistory> open = new ArrayList<>();
@@ -38,44 +38,45 @@ final class CheckRules {
                 // The quotes keep one known symptom from matching another check whose name begins alike.
                 String sentence = sentence(violation.get(), run);
                 if (violations.putIfAbsent(check.quoted(), sentence) == null && violations.size() > 1) {
-                    results.add(new Result.Remark(sentence));
+                    results.add(new RuleResult.Remark(sentence));
                 }
-                violation.get().stack().forEach(frame -> results.add(new Result.Remark("at " + frame)));
+                violation.get().stack().forEach(frame -> results.add(new RuleResult.Remark("at " + frame)));
             } else if (check.isReported() && check.has(Outcome.FAILED)) {
-                results.add(new Result.Remark("assertions in your load failed during the warm-up, a fault or its"
+                results.add(new RuleResult.Remark("assertions in your load failed during the warm-up, a fault or its"
                         + " recovery, where they count only in a load given to repeat()" + output(check.last())));
             } else {
                 (check.held() ? held : open).add(check);
             }
         }
-        List<Result> silences = new ArrayList<>();
+        List<RuleResult> silences = new ArrayList<>();
         for (CheckHistory check : List.copyOf(held)) {
-            Optional<Result> silence =
+            Optional<RuleResult> silence =
                     silence(run, check, record -> CheckHistory.isUndisturbed(record, run.faults(), recoveryNanos));
             silence.ifPresent(silences::add);
-            silence.filter(Result.Doubt.class::isInstance).ifPresent(doubt -> held.remove(check));
+            silence.filter(RuleResult.Doubt.class::isInstance).ifPresent(doubt -> held.remove(check));
         }
-        results.add(new Result.Check(finding(violations, held, open), Cause.CHECK_FALSE));
+        results.add(new RuleResult.Check(finding(violations, held, open), Cause.CHECK_FALSE));
         results.addAll(silences);
         Predicate<CheckHistory> optional = check -> check.isReported() && !check.has(Outcome.REQUIRED);
         open.stream().filter(optional.negate()).map(CheckRules::unknown).forEach(results::add);
         names(held.stream())
                 .map(names -> (held.size() == 1 ? "the check " : "the checks ") + names + " held")
-                .ifPresent(clause -> results.addAll(List.of(new Result.Evidence(clause), new Result.Excuse(clause))));
+                .ifPresent(clause ->
+                        results.addAll(List.of(new RuleResult.Evidence(clause), new RuleResult.Excuse(clause))));
         if (run.checks().stream().allMatch(optional) && held.isEmpty()) {
-            results.add(new Result.Exempt("no check was required to hold"));
+            results.add(new RuleResult.Exempt("no check was required to hold"));
         }
         names(open.stream().filter(optional))
-                .ifPresent(names -> results.add(new Result.NotChecked(names + " (never reached, or never true)")));
+                .ifPresent(names -> results.add(new RuleResult.NotChecked(names + " (never reached, or never true)")));
         names(held.stream().filter(check -> check.when() == When.ALWAYS && check.has(Outcome.FAILED)))
-                .ifPresent(names -> results.add(new Result.NotChecked(
+                .ifPresent(names -> results.add(new RuleResult.NotChecked(
                         names + " during faults (a failure there may be an outage; see the setting expect)")));
         return results;
     }
 
     /** A check that held and has a control must have turned false after that control. */
-    static List<Result> failedUnderControl(StoredRun run) {
-        List<Result> results = new ArrayList<>();
+    static List<RuleResult> failedUnderControl(StoredRun run) {
+        List<RuleResult> results = new ArrayList<>();
         List<String> held = run.checks().stream()
                 .filter(CheckHistory::held)
                 .map(CheckHistory::name)
@@ -85,10 +86,10 @@ final class CheckRules {
                 .toList())) {
             if (check.has(Outcome.FALSE)) {
                 String clause = check.quoted() + " was seen to fail after its control";
-                results.addAll(List.of(new Result.SeenToFail(check.name()), new Result.Evidence(clause)));
+                results.addAll(List.of(new RuleResult.SeenToFail(check.name()), new RuleResult.Evidence(clause)));
             } else {
                 String sentence = "nothing shows that the check " + check.quoted() + " can fail" + output(check.last());
-                results.add(new Result.Doubt(Cause.CONTROL_NOT_DETECTED, sentence, null, check.name()));
+                results.add(new RuleResult.Doubt(Cause.CONTROL_NOT_DETECTED, sentence, null, check.name()));
             }
         }
         return results;
@@ -98,7 +99,7 @@ final class CheckRules {
      * Counts the evaluations without an answer. A busy database may refuse a few, but three that are over a tenth of
      * those on a healthy system may be the check's way of saying false.
      */
-    private static Optional<Result> silence(StoredRun run, CheckHistory check, Predicate<CheckRecord> healthy) {
+    private static Optional<RuleResult> silence(StoredRun run, CheckHistory check, Predicate<CheckRecord> healthy) {
         List<CheckRecord> all = check.underLoad();
         List<CheckRecord> silent = all.stream()
                 .filter(record -> record.outcome() == Outcome.NO_ANSWER)
@@ -108,11 +109,11 @@ final class CheckRules {
         if (run.behavior().requiresEvidence() && unexcused.size() >= 3 && 10L * unexcused.size() > tried) {
             String sentence = "the check " + check.quoted() + " gave no answer in " + unexcused.size() + " of " + tried
                     + " evaluations outside faults" + output(unexcused.get(0));
-            return Optional.of(new Result.Doubt(Cause.CHECK_UNANSWERED, sentence, null, check.name()));
+            return Optional.of(new RuleResult.Doubt(Cause.CHECK_UNANSWERED, sentence, null, check.name()));
         }
         String gap =
                 check.quoted() + " under load (" + silent.size() + " of " + all.size() + " evaluations gave no answer)";
-        return silent.isEmpty() ? Optional.empty() : Optional.of(new Result.NotChecked(gap));
+        return silent.isEmpty() ? Optional.empty() : Optional.of(new RuleResult.NotChecked(gap));
     }
 
     private static Optional<String> names(Stream<CheckHistory> checks) {
@@ -137,13 +138,14 @@ final class CheckRules {
         return new Finding(CheckRecord.FINDING, verdict, details);
     }
 
-    private static Result unknown(CheckHistory check) {
+    private static RuleResult unknown(CheckHistory check) {
         String subject = "the check " + check.quoted();
         CheckRecord last = check.last();
         if (check.when() == When.SOMETIMES && (check.isReported() || last.outcome() != Outcome.NO_ANSWER)) {
-            return new Result.Doubt(Cause.CHECK_NEVER_HELD, subject + " never held" + output(last), null, check.name());
+            return new RuleResult.Doubt(
+                    Cause.CHECK_NEVER_HELD, subject + " never held" + output(last), null, check.name());
         }
-        return new Result.Doubt(
+        return new RuleResult.Doubt(
                 Cause.CHECK_UNANSWERED,
                 subject + " gave no answer" + (check.isReported() ? "" : " after the recovery") + output(last),
                 null,
@@ -155,7 +157,7 @@ final class CheckRules {
         String time = record.when() == When.EVENTUALLY
                 ? "still false after the recovery time of "
                         + Amounts.plain(run.test().recoveryTimeSeconds()) + " s"
-                : "false" + (at == null ? "" : " at " + Excuses.seconds(at));
+                : "false" + (at == null ? "" : " at " + ToleranceRules.seconds(at));
         List<String> before = new ArrayList<>();
         ServiceNames names = new ServiceNames(run.test().topology());
         for (Window fault : run.faults().faults()) {

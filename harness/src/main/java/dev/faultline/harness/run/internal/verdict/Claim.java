@@ -46,7 +46,7 @@ enum Claim {
                         MissingFaults::check,
                         MissingFaults::diskWasUsed,
                         Rule.required(FaultRules::tookEffect),
-                        Excuses::refusedFaults,
+                        ToleranceRules::refusedFaults,
                         FaultRules::metLoad,
                         OwnLoadRules::check,
                         ApplicationRules::didWork,
@@ -57,15 +57,15 @@ enum Claim {
             case SERVICE ->
                 List.of(
                         Rule.required(ServiceRules::keptServing),
-                        Excuses::outagesWithoutQuorum,
-                        Excuses::earlierLossesOfQuorum,
+                        ToleranceRules::outagesWithoutQuorum,
+                        ToleranceRules::earlierLossesOfQuorum,
                         FailoverRules::longestWaits,
                         FailoverRules::untested,
                         UnreachedGroups::check);
             case NO_CRASH ->
                 List.of(
                         Rule.required(CrashRules::noProcessCrashed),
-                        Excuses::restartsByPolicy,
+                        ToleranceRules::restartsByPolicy,
                         FailedStartRule::check,
                         Rule.required(CrashRules::noLogIsFatal));
             case RECOVERY ->

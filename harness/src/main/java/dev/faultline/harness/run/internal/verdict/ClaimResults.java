@@ -2,10 +2,10 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.harness.internal.DamagedFileException;
-import dev.faultline.harness.run.internal.verdict.Result.Check;
-import dev.faultline.harness.run.internal.verdict.Result.Doubt;
-import dev.faultline.harness.run.judge.TerminalText;
-import dev.faultline.harness.run.judge.VerdictRecords;
+import dev.faultline.harness.run.internal.verdict.RuleResult.Check;
+import dev.faultline.harness.run.internal.verdict.RuleResult.Doubt;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecords;
 import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.ClaimRecord.State;
 import java.util.ArrayList;
@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What the rules of one claim have found, and the state of the claim that follows from it. */
-record ClaimResults(Claim claim, List<Result> results) {
+record ClaimResults(Claim claim, List<RuleResult> results) {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimResults.class);
     private static final int PROBLEMS_MAX = 20;
 
     /** A rule that throws leaves this claim not shown, and the other rules still run. */
     static ClaimResults of(Claim claim, List<Rule> rules, StoredRun run) {
-        List<Result> results = new ArrayList<>();
+        List<RuleResult> results = new ArrayList<>();
         for (Rule rule : rules) {
             try {
                 results.addAll(rule.check(run));
@@ -38,13 +38,13 @@ record ClaimResults(Claim claim, List<Result> results) {
         }
         State state = state(results).orElse(null);
         boolean passes = state == State.SHOWN || state == State.NOT_CHECKED;
-        if (state == null || (passes && results.contains(new Result.NoEvidence()))) {
+        if (state == null || (passes && results.contains(new RuleResult.NoEvidence()))) {
             results.add(new Doubt(Cause.NO_EVIDENCE, "nothing shows that " + claim.statement()));
         }
         return new ClaimResults(claim, results);
     }
 
-    private static Optional<State> state(List<Result> results) {
+    private static Optional<State> state(List<RuleResult> results) {
         return results.stream().flatMap(result -> result.state().stream()).min(Comparator.naturalOrder());
     }
 
@@ -52,7 +52,7 @@ record ClaimResults(Claim claim, List<Result> results) {
         return state(results).orElseThrow();
     }
 
-    <R extends Result> Stream<R> all(Class<R> type) {
+    <R extends RuleResult> Stream<R> all(Class<R> type) {
         return results.stream().filter(type::isInstance).map(type::cast);
     }
 
@@ -73,7 +73,7 @@ record ClaimResults(Claim claim, List<Result> results) {
                 .flatMap(check -> check.finding().details().get(Finding.NOT_CHECKED) instanceof List<?> phrases
                         ? phrases.stream().map(String::valueOf)
                         : Stream.empty());
-        return Stream.concat(ofCheckers, all(Result.NotChecked.class).map(Result.NotChecked::phrase))
+        return Stream.concat(ofCheckers, all(RuleResult.NotChecked.class).map(RuleResult.NotChecked::phrase))
                 .map(TerminalText::line);
     }
 
@@ -83,8 +83,8 @@ record ClaimResults(Claim claim, List<Result> results) {
                 claim.statement(),
                 state(),
                 state() == State.SHOWN
-                        ? all(Result.Evidence.class)
-                                .map(Result.Evidence::sentence)
+                        ? all(RuleResult.Evidence.class)
+                                .map(RuleResult.Evidence::sentence)
                                 .toList()
                         : List.of(),
                 Stream.of(State.VIOLATED, State.NOT_SHOWN)
@@ -92,8 +92,10 @@ record ClaimResults(Claim claim, List<Result> results) {
                         .map(Doubt::sentence)
                         .limit(PROBLEMS_MAX)
                         .toList(),
-                Stream.concat(all(Result.Exempt.class).map(Result.Exempt::reason), gaps())
+                Stream.concat(all(RuleResult.Exempt.class).map(RuleResult.Exempt::reason), gaps())
                         .toList(),
-                all(Result.SeenToFail.class).map(Result.SeenToFail::check).toList());
+                all(RuleResult.SeenToFail.class)
+                        .map(RuleResult.SeenToFail::check)
+                        .toList());
     }
 }

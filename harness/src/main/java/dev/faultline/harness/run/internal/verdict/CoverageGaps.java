@@ -8,7 +8,7 @@ import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.PrometheusRecord;
-import dev.faultline.harness.store.internal.Refusals;
+import dev.faultline.harness.store.internal.RefusedEvictions;
 import dev.faultline.harness.store.internal.RulesWithoutSeries;
 import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
@@ -42,7 +42,7 @@ final class CoverageGaps {
     private CoverageGaps() {}
 
     /** Without an objective, a single success during a fault is enough, however long clients waited. */
-    static List<Result> availability(StoredRun run) {
+    static List<RuleResult> availability(StoredRun run) {
         if (run.ownLoad().withoutClient()) {
             return gap("availability during and after faults (declare a client)");
         }
@@ -59,7 +59,7 @@ final class CoverageGaps {
     }
 
     /** A few random faults can all miss the group that holds the data. */
-    static List<Result> groupsNeverHit(StoredRun run) {
+    static List<RuleResult> groupsNeverHit(StoredRun run) {
         Set<String> hit = new HashSet<>();
         for (Window fault : run.faults().faults()) {
             hit.addAll(fault.targets());
@@ -74,7 +74,7 @@ final class CoverageGaps {
     }
 
     /** A system that keeps its data only in memory survives partitions and pauses, and may save it at a graceful shutdown. */
-    static List<Result> durability(StoredRun run) {
+    static List<RuleResult> durability(StoredRun run) {
         Set<String> reads = run.workload().reads();
         boolean onlyReads = UnreachedGroups.isProbe(run)
                 || run.history().operations().stream().allMatch(operation -> reads.contains(operation.function()));
@@ -100,9 +100,9 @@ final class CoverageGaps {
                 : gap("durability in " + NameList.some(spared) + " (add --faults kill@GROUP)");
     }
 
-    static List<Result> skippedChecks(StoredRun run) {
+    static List<RuleResult> skippedChecks(StoredRun run) {
         return SkippedChecks.read(run.folder()).stream()
-                .<Result>map(Result.NotChecked::new)
+                .<RuleResult>map(RuleResult.NotChecked::new)
                 .toList();
     }
 
@@ -114,15 +114,15 @@ final class CoverageGaps {
                 .isPresent();
     }
 
-    static List<Result> podsNeverReplaced(StoredRun run) {
+    static List<RuleResult> podsNeverReplaced(StoredRun run) {
         boolean replaced = run.faults().faults().stream()
-                .anyMatch(fault -> REPLACES_PODS.matcher(fault.kind()).matches() && !Refusals.isWhole(fault));
+                .anyMatch(fault -> REPLACES_PODS.matcher(fault.kind()).matches() && !RefusedEvictions.isWhole(fault));
         return run.test().provider().equals("kubernetes") && !replaced
                 ? gap("the loss of a pod (no pod was replaced; add --faults pod-delete)")
                 : List.of();
     }
 
-    static List<Result> silentAlertRules(StoredRun run) {
+    static List<RuleResult> silentAlertRules(StoredRun run) {
         Optional<AlertFigures> alerts = AlertFigures.read(run.folder());
         if (alerts.isEmpty()) {
             return List.of();
@@ -145,14 +145,14 @@ final class CoverageGaps {
                 .toList();
     }
 
-    private static List<Result> alertRules(List<String> names, String why) {
+    private static List<RuleResult> alertRules(List<String> names, String why) {
         return names.isEmpty()
                 ? List.of()
                 : gap((names.size() == 1 ? "the alert rule " : "the alert rules ") + NameList.some(names) + " (" + why
                         + ")");
     }
 
-    private static List<Result> gap(String phrase) {
-        return List.of(new Result.NotChecked(phrase));
+    private static List<RuleResult> gap(String phrase) {
+        return List.of(new RuleResult.NotChecked(phrase));
     }
 }

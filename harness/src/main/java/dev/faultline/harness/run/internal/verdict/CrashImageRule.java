@@ -17,53 +17,55 @@ import java.util.Map;
 final class CrashImageRule {
     private CrashImageRule() {}
 
-    static List<Result> check(StoredRun run) {
+    static List<RuleResult> check(StoredRun run) {
         if (!run.test().settings().containsKey(Setting.CRASH_IMAGES.name())) {
             return List.of();
         }
         CrashImagesRecord images = CrashImagesRecord.read(run.folder()).orElse(null);
         if (images == null) {
-            return List.of(new Result.Doubt(Cause.IMAGES_UNDECIDED, "the run ended before it checked a crash image"));
+            return List.of(
+                    new RuleResult.Doubt(Cause.IMAGES_UNDECIDED, "the run ended before it checked a crash image"));
         }
         if (!images.failures().isEmpty()) {
             return violation(images.failures());
         }
-        List<Result> results = new ArrayList<>(Result.doubts(Cause.IMAGES_UNDECIDED, images.doubts().stream()));
+        List<RuleResult> results = new ArrayList<>(RuleResult.doubts(Cause.IMAGES_UNDECIDED, images.doubts().stream()));
         if (images.distinct() == 0 && results.isEmpty()) {
-            results.add(
-                    new Result.Doubt(Cause.IMAGES_UNDECIDED, "no acknowledged write was read back from a crash image"));
+            results.add(new RuleResult.Doubt(
+                    Cause.IMAGES_UNDECIDED, "no acknowledged write was read back from a crash image"));
         }
-        results.addAll(Result.evidence(
+        results.addAll(RuleResult.evidence(
                 images.distinct(),
                 "acknowledged writes were read back from " + NameList.count(images.distinct(), "crash image")));
         int unchecked = images.coverage().stream().mapToInt(Coverage::possible).sum() - images.distinct();
         if (unchecked > 0) {
-            results.add(new Result.NotChecked(
+            results.add(new RuleResult.NotChecked(
                     "up to " + NameList.count(unchecked, "more crash image") + " (see crash-images.json)"));
         }
-        images.leftOut().forEach(line -> results.add(new Result.NotChecked(line.replaceFirst(": (.*)", " ($1)"))));
+        images.leftOut().forEach(line -> results.add(new RuleResult.NotChecked(line.replaceFirst(": (.*)", " ($1)"))));
         return results;
     }
 
-    private static List<Result> violation(List<Failure> failures) {
+    private static List<RuleResult> violation(List<Failure> failures) {
         Failure first = failures.get(0);
         Map<String, Integer> anomalies = new LinkedHashMap<>();
         failures.forEach(failure -> anomalies.put(failure.key(), 1));
         Verdict verdict = Verdict.invalid(Witness.of(first.summary()));
-        List<Result> results = new ArrayList<>(List.of(new Result.Check(
+        List<RuleResult> results = new ArrayList<>(List.of(new RuleResult.Check(
                 new Finding("crash-image", verdict, Map.of("anomalies", anomalies)), Cause.BAD_CRASH_IMAGE)));
         for (Failure failure : failures) {
             if (!failure.equals(first)) {
-                results.add(new Result.Remark("also, " + failure.summary()));
+                results.add(new RuleResult.Remark("also, " + failure.summary()));
             }
-            results.add(new Result.Remark(failure.diagnosis()));
+            results.add(new RuleResult.Remark(failure.diagnosis()));
             if (failure.check().equals("restart")) {
                 failure.log().stream()
                         .skip(Math.max(0, failure.log().size() - Excerpts.LOG_LINES))
-                        .forEach(line -> results.add(new Result.Remark("log: " + Excerpts.line(line))));
+                        .forEach(line -> results.add(new RuleResult.Remark("log: " + Excerpts.line(line))));
             }
             if (failure.script() != null) {
-                results.add(new Result.Remark("the run's " + failure.script() + " starts the server on this image"));
+                results.add(
+                        new RuleResult.Remark("the run's " + failure.script() + " starts the server on this image"));
             }
         }
         return results;

@@ -14,27 +14,27 @@ import java.util.stream.Stream;
 final class DrillRules {
     private DrillRules() {}
 
-    static List<Result> overloadEnded(StoredRun run) {
+    static List<RuleResult> overloadEnded(StoredRun run) {
         return run.measuredIfNeeded().map(Measurements::metrics).flatMap(OverloadVerdict::find).stream()
-                .map(finding -> run.behavior().excusesSaturatedMachine() && Starvation.isSevere(run)
+                .map(finding -> run.behavior().excusesSaturatedMachine() && CpuStarvation.isSevere(run)
                         ? OverloadVerdict.onStarvedMachine(finding)
                         : finding)
                 .flatMap(finding -> Stream.of(
-                        Result.check(finding, Cause.STAYED_OVERLOADED, Cause.OVERLOAD_UNDECIDED),
-                        new Result.Evidence("the system recovered from each overload")))
+                        RuleResult.check(finding, Cause.STAYED_OVERLOADED, Cause.OVERLOAD_UNDECIDED),
+                        new RuleResult.Evidence("the system recovered from each overload")))
                 .toList();
     }
 
-    static List<Result> backupRestores(StoredRun run) {
+    static List<RuleResult> backupRestores(StoredRun run) {
         return run.measuredIfNeeded().flatMap(Measurements::backup).stream()
                 .flatMap(backup -> Stream.of(
-                        Result.check(backup.finding(), Cause.BAD_BACKUP, Cause.BACKUP_UNDECIDED),
-                        new Result.Evidence("the backup was restored, and its data was checked")))
+                        RuleResult.check(backup.finding(), Cause.BAD_BACKUP, Cause.BACKUP_UNDECIDED),
+                        new RuleResult.Evidence("the backup was restored, and its data was checked")))
                 .toList();
     }
 
     /** A backup that is cut short looks like one from a source that lags, so the user must say how much lag is right. */
-    static List<Result> backupIsRecent(StoredRun run) {
+    static List<RuleResult> backupIsRecent(StoredRun run) {
         BackupFigures backup = run.measuredIfNeeded()
                 .flatMap(Measurements::backup)
                 .map(BackupVerdict::figures)
@@ -53,23 +53,24 @@ final class DrillRules {
         if (2 * backup.loss().lag() <= load) {
             return List.of();
         }
-        return List.of(new Result.Doubt(
+        return List.of(new RuleResult.Doubt(
                 Cause.BACKUP_LAGS,
-                "the backup lacks the last " + Excuses.seconds(backup.loss().lag()) + " of the "
-                        + Excuses.seconds(load)
+                "the backup lacks the last "
+                        + ToleranceRules.seconds(backup.loss().lag()) + " of the "
+                        + ToleranceRules.seconds(load)
                         + " of load before it, and no backup-lag objective allows that"));
     }
 
-    static List<Result> objectivesWereMet(StoredRun run) {
+    static List<RuleResult> objectivesWereMet(StoredRun run) {
         if (run.test().objectives().isEmpty()) {
-            return Result.exempt("no objective was set");
+            return RuleResult.exempt("no objective was set");
         }
         Measurements measured = run.measuredIfNeeded().orElseThrow();
         return Stream.concat(
-                        Stream.of(Result.check(
+                        Stream.of(RuleResult.check(
                                 measured.objectives().finding(), Cause.OBJECTIVE_MISSED, measured.whyUndecided())),
                         measured.objectives().outcomes().stream()
-                                .map(outcome -> new Result.Evidence(outcome.sentence())))
+                                .map(outcome -> new RuleResult.Evidence(outcome.sentence())))
                 .toList();
     }
 }

@@ -31,7 +31,7 @@ public final class FailedStartRule {
     /** The detail of its finding that names the faults from which the node had not recovered. */
     public static final String FAULTS = "faults since the last write";
 
-    /** The code of its doubt about a start that a sweep gave up. */
+    /** The code of its doubt about a start that a crash-point search gave up. */
     public static final String GIVEN_UP = Cause.START_GIVEN_UP.code();
 
     private static final Pattern CAUSE = Pattern.compile("^Caused by: ");
@@ -41,12 +41,14 @@ public final class FailedStartRule {
 
     private FailedStartRule() {}
 
-    static List<Result> check(StoredRun run) {
+    static List<RuleResult> check(StoredRun run) {
         ServiceNames names = new ServiceNames(run.test().topology());
         FailedStarts record = FailedStarts.read(run.folder());
         List<Failure> failures = record.nodes();
         if (failures.isEmpty()) {
-            return record.remarks().stream().<Result>map(Result.Remark::new).toList();
+            return record.remarks().stream()
+                    .<RuleResult>map(RuleResult.Remark::new)
+                    .toList();
         }
         Failure first = failures.get(0);
         String reason = Stream.concat(firstError(first).stream(), errorLine(first).stream())
@@ -54,23 +56,23 @@ public final class FailedStartRule {
                 .collect(Collectors.joining("; then: "));
         String after = " after " + names.in(first.after()) + (reason.isEmpty() ? "" : "; its log says: " + reason);
         String node = names.in(first.node());
-        List<Result> results = new ArrayList<>();
+        List<RuleResult> results = new ArrayList<>();
         Optional<Window> excuse = excuse(run, record);
         if (excuse.isPresent()) {
-            results.add(new Result.Remark(node + " may refuse to start because of the disk error "
+            results.add(new RuleResult.Remark(node + " may refuse to start because of the disk error "
                     + excuse.get().name() + ", and did so" + after));
         } else if (record.givenUp()) {
-            results.add(new Result.Doubt(Cause.START_GIVEN_UP, node + " kept exiting" + after));
+            results.add(new RuleResult.Doubt(Cause.START_GIVEN_UP, node + " kept exiting" + after));
         } else {
             Verdict verdict = Verdict.invalid(Witness.of(node + " cannot start" + after));
-            results.add(new Result.Check(new Finding(NAME, verdict, details(run, failures)), Cause.CANNOT_START));
+            results.add(new RuleResult.Check(new Finding(NAME, verdict, details(run, failures)), Cause.CANNOT_START));
         }
-        results.add(new Result.Remark(first.how()));
-        record.remarks().forEach(sentence -> results.add(new Result.Remark(sentence)));
+        results.add(new RuleResult.Remark(first.how()));
+        record.remarks().forEach(sentence -> results.add(new RuleResult.Remark(sentence)));
         List<String> lines = lines(first);
         lines.stream()
                 .skip(Math.max(0, lines.size() - LINES_SHOWN))
-                .forEach(line -> results.add(new Result.Remark("log: " + line)));
+                .forEach(line -> results.add(new RuleResult.Remark("log: " + line)));
         return results;
     }
 

@@ -17,11 +17,11 @@ final class FailoverRules {
     private FailoverRules() {}
 
     /** The faults under which the quorum did not serve within the recovery time. */
-    static List<Result> missed(StoredRun run) {
+    static List<RuleResult> missed(StoredRun run) {
         String within =
                 " within the recovery time of " + Amounts.plain(run.test().recoveryTimeSeconds()) + " s";
         return faults(run, Failover::isMissed)
-                .<Result>map(fault -> {
+                .<RuleResult>map(fault -> {
                     boolean reads = run.load().failovers().get(fault.name()) == Failover.ONLY_READS;
                     String sentence = (reads ? "only reads succeeded during " : "no operation succeeded during ")
                             + title(fault)
@@ -29,26 +29,26 @@ final class FailoverRules {
                                     fault.majority(), run.test().topology())
                             + (reads ? "; no write was accepted" : "; no failover completed")
                             + within;
-                    return new Result.Doubt(Cause.NO_PROGRESS, sentence).about(fault.name());
+                    return new RuleResult.Doubt(Cause.NO_PROGRESS, sentence).about(fault.name());
                 })
                 .toList();
     }
 
-    static List<Result> untested(StoredRun run) {
+    static List<RuleResult> untested(StoredRun run) {
         List<String> names =
                 faults(run, Failover.UNTESTED::equals).map(Window::name).toList();
         return names.isEmpty() || run.test().safetyOnly() || !run.mustServe()
                 ? List.of()
-                : List.of(new Result.NotChecked(
+                : List.of(new RuleResult.NotChecked(
                         "failover (the quorum accepted no write before the end of " + NameList.some(names) + ")"));
     }
 
     /** The next fault may cure such an outage, so the end of the run need not show it. */
-    static List<Result> servedBetweenFaults(StoredRun run) {
+    static List<RuleResult> servedBetweenFaults(StoredRun run) {
         double limit = run.test().recoveryTimeSeconds();
         return run.load().waits().stream()
                 .filter(wait -> wait.fault() != null && wait.before() && wait.nanos() >= Math.round(limit * 1e9))
-                .<Result>map(wait -> new Result.Doubt(
+                .<RuleResult>map(wait -> new RuleResult.Doubt(
                                 Cause.OUTAGE_AFTER_FAULTS,
                                 "before " + wait.fault()
                                         + ", the system did not serve again within the recovery time of "
@@ -58,7 +58,7 @@ final class FailoverRules {
                 .toList();
     }
 
-    static List<Result> longestWaits(StoredRun run) {
+    static List<RuleResult> longestWaits(StoredRun run) {
         return Stream.concat(
                         longestWait(
                                 run,
@@ -70,13 +70,13 @@ final class FailoverRules {
                 .toList();
     }
 
-    private static Stream<Result> longestWait(StoredRun run, boolean before, String effect) {
+    private static Stream<RuleResult> longestWait(StoredRun run, boolean before, String effect) {
         return run.load().waits().stream()
                 .filter(wait -> wait.fault() != null && wait.before() == before && wait.nanos() >= NOTABLE_NANOS)
                 .max(Comparator.comparingLong(Wait::nanos))
                 .stream()
-                .map(wait -> new Result.Excuse(
-                        "the longest wait for " + effect + wait.fault() + " by " + Excuses.seconds(wait.nanos())));
+                .map(wait -> new RuleResult.Excuse("the longest wait for " + effect + wait.fault() + " by "
+                        + ToleranceRules.seconds(wait.nanos())));
     }
 
     private static Stream<Window> faults(StoredRun run, Predicate<Failover> outcome) {

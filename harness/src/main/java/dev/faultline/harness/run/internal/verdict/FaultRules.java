@@ -1,13 +1,13 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.harness.run.judge.VerdictRecords;
+import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecords;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.CrashPoints;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.SweepRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,10 +18,10 @@ import java.util.Map;
 final class FaultRules {
     private FaultRules() {}
 
-    static List<Result> metLoad(StoredRun run) {
-        // A sweep stops its clients during a crash, so that no write can hide a loss.
-        if (run.isScripted() || SweepRecord.read(run.folder()).isPresent()) {
-            return Result.exempt("the clients of a script or a sweep need not send during faults");
+    static List<RuleResult> metLoad(StoredRun run) {
+        // A crash-point search stops its clients during a crash, so that no write can hide a loss.
+        if (run.isScripted() || CrashTrialsRecord.read(run.folder()).isPresent()) {
+            return RuleResult.exempt("the clients of a script or a sweep need not send during faults");
         }
         return List.copyOf(withoutLoad(run.test(), run.history(), run.earlier().inWindow(run.faults())));
     }
@@ -32,18 +32,18 @@ final class FaultRules {
      *
      * @param faults those of which the history has every operation
      */
-    static List<Result.Doubt> withoutLoad(TestRecord test, History history, FaultsRecord faults) {
+    static List<RuleResult.Doubt> withoutLoad(TestRecord test, History history, FaultsRecord faults) {
         if (history.operations().isEmpty()) {
             return List.of(); // Another rule reports an empty history.
         }
         LoadSpan load = new LoadSpan(test, history, faults);
-        List<Result.Doubt> causes = new ArrayList<>();
+        List<RuleResult.Doubt> causes = new ArrayList<>();
         List<Window> late = new ArrayList<>();
         for (Window window : faults.faults()) {
             if (window.began() >= load.end()) {
                 late.add(window);
             } else if (!ProgressInFaults.isBrief(window, test) && !load.meets(window)) {
-                causes.add(new Result.Doubt(
+                causes.add(new RuleResult.Doubt(
                                 Cause.FAULT_WITHOUT_LOAD,
                                 window.name() + " (" + window.summary()
                                         + ") met no load: no client sent a request or waited for"
@@ -54,7 +54,7 @@ final class FaultRules {
         if (!late.isEmpty()) {
             causes.add(
                     0,
-                    new Result.Doubt(Cause.FAULT_WITHOUT_LOAD, afterLoad(late, load.end(), test))
+                    new RuleResult.Doubt(Cause.FAULT_WITHOUT_LOAD, afterLoad(late, load.end(), test))
                             .about(late.get(0).name()));
         }
         return causes;
@@ -76,7 +76,7 @@ final class FaultRules {
                         : "raise --time-limit");
     }
 
-    /** The details of the finding to which {@link Results} adds the doubts of all rules. */
+    /** The details of the finding to which {@link VerdictResults} adds the doubts of all rules. */
     static Map<String, Object> details(StoredRun run) {
         FaultsRecord faults = run.faults();
         Map<String, Object> details = new LinkedHashMap<>();
@@ -92,25 +92,25 @@ final class FaultRules {
         return details;
     }
 
-    static List<Result> tookEffect(StoredRun run) {
+    static List<RuleResult> tookEffect(StoredRun run) {
         FaultsRecord faults = run.faults();
         long proved = faults.faults().stream().filter(FaultRules::isProved).count()
                 + CrashPoints.read(run.folder()).firstStart().size();
-        List<Result> results = new ArrayList<>(
+        List<RuleResult> results = new ArrayList<>(
                 proved == 0 && run.test().faults().isEmpty()
-                        ? Result.exempt("no fault was requested")
-                        : Result.evidence(
+                        ? RuleResult.exempt("no fault was requested")
+                        : RuleResult.evidence(
                                 proved, "measurements proved the effect of " + NameList.count(proved, "fault")));
         for (Window window : faults.faults()) {
             String fault = window.name() + " (" + window.summary() + ")";
             if (!isProved(window) && !faults.excuses(window)) {
                 String why = window.proof() != null ? window.proof().summary() : window.whyUnfinished();
-                results.add(
-                        new Result.Doubt(Cause.FAULT_NOT_PROVED, fault + " has no proof: " + why).about(window.name()));
+                results.add(new RuleResult.Doubt(Cause.FAULT_NOT_PROVED, fault + " has no proof: " + why)
+                        .about(window.name()));
             } else if (window.healEnd() == null) {
-                results.add(
-                        new Result.Doubt(Cause.FAULT_NOT_HEALED, fault + " was not healed: " + window.whyUnfinished())
-                                .about(window.name()));
+                results.add(new RuleResult.Doubt(
+                                Cause.FAULT_NOT_HEALED, fault + " was not healed: " + window.whyUnfinished())
+                        .about(window.name()));
             }
         }
         return results;
@@ -120,10 +120,10 @@ final class FaultRules {
         return window.proof() != null && window.proof().proved();
     }
 
-    static List<Result> nothingElseHappened(StoredRun run) {
+    static List<RuleResult> nothingElseHappened(StoredRun run) {
         List<String> crashes =
-                CrashRules.crashes(run).stream().map(Result.Doubt::sentence).toList();
-        return Result.doubts(
+                CrashRules.crashes(run).stream().map(RuleResult.Doubt::sentence).toList();
+        return RuleResult.doubts(
                 Cause.INCIDENT, run.faults().incidents().stream().filter(incident -> !crashes.contains(incident)));
     }
 }

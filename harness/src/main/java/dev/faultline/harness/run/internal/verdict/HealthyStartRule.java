@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.run.judge.FirstErrors;
+import dev.faultline.harness.run.internal.verdict.analysis.FirstErrors;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.internal.LoadRecord.Unhealthy;
 import java.util.ArrayList;
@@ -13,27 +13,27 @@ import java.util.Optional;
 final class HealthyStartRule {
     private HealthyStartRule() {}
 
-    static List<Result> check(StoredRun run) {
+    static List<RuleResult> check(StoredRun run) {
         Optional<String> noSuccess = NoSuccessReason.reason(run.history());
         if (noSuccess.isPresent()) {
-            return Result.doubts(Cause.NEVER_SUCCEEDED, noSuccess.stream());
+            return RuleResult.doubts(Cause.NEVER_SUCCEEDED, noSuccess.stream());
         }
         if (!run.load().unhealthy().isEmpty()) {
-            return Result.doubts(
+            return RuleResult.doubts(
                     Cause.UNHEALTHY_START, run.load().unhealthy().stream().map(HealthyStartRule::sentence));
         }
         if (!run.behavior().waitsForEvidence() || run.isScripted()) {
-            return Result.exempt("the run did not wait for a steady state");
+            return RuleResult.exempt("the run did not wait for a steady state");
         }
         long earlier = run.earlier().succeeded();
         return earlier > 0
-                ? Result.evidence(
+                ? RuleResult.evidence(
                         earlier,
                         "the warm-up passed, and " + NameList.count(earlier, "request") + " succeeded early in the run")
                 : beforeFirstFault(run);
     }
 
-    private static List<Result> beforeFirstFault(StoredRun run) {
+    private static List<RuleResult> beforeFirstFault(StoredRun run) {
         long firstFault =
                 run.faults().faults().stream().mapToLong(Window::began).min().orElse(Long.MAX_VALUE);
         List<Operation> ended = run.service().operations().stream()
@@ -42,13 +42,13 @@ final class HealthyStartRule {
         List<Operation> served = ended.stream().filter(run::serves).toList();
         boolean waited = run.load().waits().stream().anyMatch(wait -> wait.fault() == null);
         if (!waited && !run.faults().faults().isEmpty() && (served.isEmpty() || kinds(served) < kinds(ended))) {
-            return Result.exempt("the first fault kept its time, and came before every kind of request was served");
+            return RuleResult.exempt("the first fault kept its time, and came before every kind of request was served");
         }
         String counts = String.format(
                 Locale.ROOT, "%,d of %,d requests were served before any fault", served.size(), ended.size());
-        List<Result> results = new ArrayList<>(Result.evidence(served.size(), counts));
+        List<RuleResult> results = new ArrayList<>(RuleResult.evidence(served.size(), counts));
         if (waited && 3 * served.size() < ended.size()) {
-            results.add(new Result.Remark("the steady state came late: only " + counts));
+            results.add(new RuleResult.Remark("the steady state came late: only " + counts));
         }
         return results;
     }

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.measure.internal.ClosingRanks;
+import dev.faultline.harness.measure.internal.ClosingLoadRange;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.TestRecord;
@@ -45,7 +45,7 @@ final class LoadSpan {
 
     /** When the wait for recovery ended, which separates the load from a closing load and the final reads. */
     private static OptionalLong recovery(History history) {
-        int closing = ClosingRanks.of(history).from();
+        int closing = ClosingLoadRange.of(history).from();
         if (closing >= 0) {
             return OptionalLong.of(history.event(closing).time());
         }

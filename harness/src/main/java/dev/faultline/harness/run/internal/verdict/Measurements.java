@@ -12,28 +12,28 @@ import dev.faultline.harness.measure.Conditions;
 import dev.faultline.harness.measure.Elections;
 import dev.faultline.harness.measure.Leaders;
 import dev.faultline.harness.measure.Measurement;
-import dev.faultline.harness.measure.breakdown.AskedLevels;
 import dev.faultline.harness.measure.breakdown.LevelComparison;
-import dev.faultline.harness.measure.breakdown.Partitions;
-import dev.faultline.harness.measure.breakdown.Takeovers;
+import dev.faultline.harness.measure.breakdown.PartitionBreakdown;
+import dev.faultline.harness.measure.breakdown.RequestedLevels;
+import dev.faultline.harness.measure.breakdown.TaskTakeovers;
+import dev.faultline.harness.measure.internal.AutoscalerLag;
 import dev.faultline.harness.measure.internal.Downtime;
-import dev.faultline.harness.measure.internal.Offer;
-import dev.faultline.harness.measure.internal.Scaling;
+import dev.faultline.harness.measure.internal.OfferedLoad;
 import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.objective.figure.RunFigures;
-import dev.faultline.harness.objective.internal.Dilution;
+import dev.faultline.harness.objective.internal.DilutableMetrics;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.connection.ClientLevels;
+import dev.faultline.harness.run.connection.ClientConsistencyLevels;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
 import dev.faultline.harness.run.internal.backup.BackupVerdict;
-import dev.faultline.harness.run.internal.balancing.Balancing;
+import dev.faultline.harness.run.internal.balancing.BalancingAnalysis;
 import dev.faultline.harness.run.internal.monitoring.AlertAnalysis;
 import dev.faultline.harness.run.internal.routing.PinnedClients;
 import dev.faultline.harness.run.internal.routing.Routing;
-import dev.faultline.harness.run.judge.RunConditions;
-import dev.faultline.harness.run.judge.SideModels;
+import dev.faultline.harness.run.internal.verdict.analysis.MeasurementInputs;
+import dev.faultline.harness.run.internal.verdict.analysis.PartitionSideChecks;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
@@ -46,11 +46,11 @@ import dev.faultline.harness.store.ScalingFigures;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.internal.Burst;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.store.internal.LoadRecord.Wait;
 import dev.faultline.harness.store.internal.RequestCount;
 import dev.faultline.harness.store.internal.ShardSample;
-import dev.faultline.harness.store.internal.SweepRecord;
 import dev.faultline.harness.system.Sharded;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +91,7 @@ final class Measurements {
         metrics = ofLoad.withBackup(backup.map(BackupVerdict::figures).orElse(null))
                 .withScaling(scaling());
         Objectives byMetrics = withoutGainFromWaits(Objectives.judge(wanted, metrics, run.faults(), folder));
-        Objectives unstarved = Starvation.of(run)
+        Objectives unstarved = CpuStarvation.of(run)
                 .map(starved -> starved.against(
                         byMetrics, new RunFigures(metrics, run.faults().faults()), test))
                 .orElse(byMetrics);
@@ -115,7 +115,7 @@ final class Measurements {
         List<MetricsRecord.Outcome> outcomes = new ArrayList<>(ofWhole.outcomes());
         for (int i = 0; i < wanted.size(); i++) {
             MetricsRecord.Outcome other = planned.get(i);
-            if (wanted.get(i).metric().filter(Dilution::affects).isPresent()
+            if (wanted.get(i).metric().filter(DilutableMetrics::affects).isPresent()
                     && outcomes.get(i).kind() == VerdictKind.VALID
                     && other.kind() == VerdictKind.INVALID) {
                 outcomes.set(
@@ -156,13 +156,13 @@ final class Measurements {
 
     /** A fault that changes the number of replicas would pass for the autoscaler's work. */
     private List<ScalingFigures> scaling() {
-        Offer offer = run.offer();
+        OfferedLoad offer = run.offer();
         if (offer == null
                 || offer.pacing().isConstant()
                 || run.faults().faults().stream().anyMatch(fault -> fault.kind().equals("pod-scale"))) {
             return List.of();
         }
-        return Scaling.of(
+        return AutoscalerLag.of(
                 StoredRun.lines(folder.events(), NodeEvent.class),
                 offer.pacing(),
                 loadStart(),
@@ -170,7 +170,7 @@ final class Measurements {
     }
 
     private AlertAnalysis.Load load(@Nullable RateFigures rate) {
-        Offer offer = run.offer();
+        OfferedLoad offer = run.offer();
         List<Burst> bursts = offer == null || rate == null
                 ? List.of()
                 : offer.bursts(loadStart()).stream()
@@ -189,15 +189,16 @@ final class Measurements {
                 conditions(run, levels(run, service), List::of));
     }
 
-    private static AskedLevels levels(StoredRun run, History history) {
+    private static RequestedLevels levels(StoredRun run, History history) {
         int entries = run.test().topology().entryAmong(run.test().nodes()).size();
-        return new ClientLevels(run.system(), run.workload(), run.options(), entries).in(history);
+        return new ClientConsistencyLevels(run.system(), run.workload(), run.options(), entries).in(history);
     }
 
-    private static Conditions conditions(StoredRun run, AskedLevels levels, Supplier<List<NodeSample>> samples) {
-        return RunConditions.of(
+    private static Conditions conditions(StoredRun run, RequestedLevels levels, Supplier<List<NodeSample>> samples) {
+        return MeasurementInputs.of(
                         run.test(),
-                        !run.isScripted() && SweepRecord.read(run.folder()).isEmpty(),
+                        !run.isScripted()
+                                && CrashTrialsRecord.read(run.folder()).isEmpty(),
                         Routing.of(run.system(), run.workload(), run.options()) != Routing.PINNED,
                         run.earlier().windowFrom(),
                         run.system().slowAfter(),
@@ -210,13 +211,13 @@ final class Measurements {
 
         FaultsRecord faults = run.earlier().inWindow(run.faults());
         long since = run.earlier().windowFrom();
-        SideModels models =
-                new SideModels(history, workload, options, run.ofWorkload().verdict());
+        PartitionSideChecks models = new PartitionSideChecks(
+                history, workload, options, run.ofWorkload().verdict());
         List<NodeEvent> events = StoredRun.lines(folder.events(), NodeEvent.class).stream()
                 .filter(event -> event.time() >= since && !event.kind().startsWith(NodeEvent.KUBERNETES))
                 .toList();
         List<String> entry = test.topology().entryAmong(test.nodes());
-        AskedLevels levels = levels(run, history);
+        RequestedLevels levels = levels(run, history);
         Set<String> answers = workload.answers();
         Conditions conditions = conditions(run, levels, () -> StoredRun.lines(folder.nodeMetrics(), NodeSample.class));
         History service = run.service(history);
@@ -227,14 +228,14 @@ final class Measurements {
                         .orElse(null))
                 .with(Elections.of(events, faults.faults()))
                 .with(
-                        new Partitions(answers, levels).of(service, faults.faults(), events),
+                        new PartitionBreakdown(answers, levels).of(service, faults.faults(), events),
                         new LevelComparison(workload.reads(), answers, levels, level -> models.of(level, levels))
                                 .of(service),
                         workload instanceof SpreadsWork spreads
-                                ? Takeovers.of(entry, spreads.doneByNode(history), faults.faults(), events)
+                                ? TaskTakeovers.of(entry, spreads.doneByNode(history), faults.faults(), events)
                                 : null)
                 .withDistribution(
-                        Balancing.of(
+                        BalancingAnalysis.of(
                                 test.topology(),
                                 StoredRun.lines(folder.balancing(), RequestCount.class),
                                 run.faults().faults(),
@@ -257,12 +258,13 @@ final class Measurements {
                 : Optional.empty();
     }
 
-    private Measurement measurement(History history, SideModels models) {
+    private Measurement measurement(History history, PartitionSideChecks models) {
         Finding checked = run.ofWorkload();
-        boolean linearizable = checked.checker().equals(SideModels.LINEARIZABLE) && checked.verdict() instanceof Valid;
+        boolean linearizable =
+                checked.checker().equals(PartitionSideChecks.LINEARIZABLE) && checked.verdict() instanceof Valid;
         Leaders leaders = Leaders.of(StoredRun.lines(folder.roles(), RoleChange.class));
         Losses losses = workload.checker(options) instanceof TellsLosses checker
-                        && run.late().filter(LateData::isStillArriving).isEmpty()
+                        && run.late().filter(LateVisibleWrites::isStillArriving).isEmpty()
                 ? checker.losses(history).orElse(null)
                 : null;
         return new Measurement(

@@ -11,7 +11,7 @@ import java.util.List;
 final class MissingFaults {
     private MissingFaults() {}
 
-    static List<Result> check(StoredRun run) {
+    static List<RuleResult> check(StoredRun run) {
         List<String> restarts = missingRestarts(run);
         boolean none = run.faults().faults().isEmpty()
                 && CrashPoints.read(run.folder()).firstStart().isEmpty();
@@ -23,15 +23,15 @@ final class MissingFaults {
                 .toList();
         return others.isEmpty()
                 ? List.of()
-                : List.of(new Result.Doubt(
+                : List.of(new RuleResult.Doubt(
                         Cause.FAULT_MISSING,
                         "these faults were requested, but could not be injected within twice the time limit: "
                                 + String.join(", ", others)));
     }
 
     /** The final restart waits until the system serves, so its absence shows an outage. */
-    static List<Result> finalRestart(StoredRun run) {
-        return Result.doubts(
+    static List<RuleResult> finalRestart(StoredRun run) {
+        return RuleResult.doubts(
                 Cause.OUTAGE_AFTER_FAULTS,
                 missingRestarts(run).stream()
                         .limit(1)
@@ -47,19 +47,19 @@ final class MissingFaults {
     }
 
     /** The proof of a failing disk writes a file of its own, so it also succeeds in a directory that the system does not use. */
-    static List<Result> diskWasUsed(StoredRun run) {
+    static List<RuleResult> diskWasUsed(StoredRun run) {
         boolean diskFailed =
                 run.faults().faults().stream().anyMatch(fault -> fault.kind().equals("disk"));
         return diskFailed && CrashPoints.isDiskUnused(run.folder())
-                ? List.of(new Result.Doubt(
+                ? List.of(new RuleResult.Doubt(
                         Cause.DISK_UNUSED,
                         "no node changed a file in its data directory, so a disk fault could not affect the system"))
                 : List.of();
     }
 
-    static List<Result> check(TestRecord test, FaultsRecord faults) {
+    static List<RuleResult> check(TestRecord test, FaultsRecord faults) {
         return !test.faults().isEmpty() && faults.faults().isEmpty()
-                ? List.of(new Result.Doubt(
+                ? List.of(new RuleResult.Doubt(
                         Cause.FAULT_MISSING,
                         "no fault was injected, although these were requested: " + String.join(", ", test.faults())))
                 : List.of();

@@ -24,16 +24,16 @@ final class OwnLoadRules {
 
     private OwnLoadRules() {}
 
-    static List<Result> check(StoredRun run) {
+    static List<RuleResult> check(StoredRun run) {
         List<Load> loads = run.ownLoad().loads();
-        List<Result> results = new ArrayList<>();
+        List<RuleResult> results = new ArrayList<>();
         for (Load load : loads) {
             failure(load, run.faults()).ifPresent(how -> results.add(failed(load, how)));
             Kind replies = load.replies();
             for (String node :
                     replies == null ? List.<String>of() : new ReturnToService(List.of(replies)).untested(replies)) {
-                results.add(
-                        new Result.NotChecked(name(load) + " on " + node + " after the recovery (too few replies)"));
+                results.add(new RuleResult.NotChecked(
+                        name(load) + " on " + node + " after the recovery (too few replies)"));
             }
         }
         if (loads.stream().allMatch(load -> load.traffic().isEmpty())) {
@@ -43,13 +43,13 @@ final class OwnLoadRules {
         if (run.checks().stream()
                 .flatMap(check -> check.turnedTrue().stream())
                 .noneMatch(phase -> phase == Phase.WARM_UP || UnreachedGroups.isProbe(run))) {
-            results.add(new Result.Doubt(
+            results.add(new RuleResult.Doubt(
                     Cause.LOAD_WITHOUT_EFFECT,
                     "nothing shows that your load did any work: it turned no sometimes check from false to true"));
         }
         for (Window fault : run.faults().faults()) {
             if (loads.stream().noneMatch(load -> meets(load, fault))) {
-                results.add(new Result.Doubt(
+                results.add(new RuleResult.Doubt(
                         Cause.LOAD_MISSED_FAULT,
                         "your load sent nothing"
                                 + (hitsClients(fault) ? " to " + String.join(" ", fault.targets()) : "") + " during "
@@ -60,14 +60,14 @@ final class OwnLoadRules {
     }
 
     /** Its exit code or its HTTP replies must show it, unless Faultline's own clients do. */
-    static List<Result> servedAgain(StoredRun run) {
+    static List<RuleResult> servedAgain(StoredRun run) {
         return run.ownLoad().loads().stream()
                 .filter(load -> !load.traffic().isEmpty())
                 .flatMap(load -> servedAgain(run, load).stream())
                 .toList();
     }
 
-    private static List<Result> servedAgain(StoredRun run, Load load) {
+    private static List<RuleResult> servedAgain(StoredRun run, Load load) {
         Kind stored = load.replies();
         Kind replies =
                 stored == null ? null : ReturnToService.decide(List.of(stored)).get(0);
@@ -80,7 +80,7 @@ final class OwnLoadRules {
                             + " after the recovery time (see --max-errors)"));
         }
         return switch (load.ending()) {
-            case PASSED -> List.of(new Result.Evidence(name(load) + " passed after the recovery"));
+            case PASSED -> List.of(new RuleResult.Evidence(name(load) + " passed after the recovery"));
             case FAILED -> List.of(failed(load, "did not pass after the recovery" + lastRun(load)));
             case HUNG ->
                 List.of(failed(
@@ -100,10 +100,12 @@ final class OwnLoadRules {
         };
     }
 
-    private static List<Result> withoutExitCode(StoredRun run, Load load, String reason) {
-        Result open = new Result.NotChecked("whether " + name(load) + " passes after the recovery (" + reason + ")");
+    private static List<RuleResult> withoutExitCode(StoredRun run, Load load, String reason) {
+        RuleResult open =
+                new RuleResult.NotChecked("whether " + name(load) + " passes after the recovery (" + reason + ")");
         if (load.replies() != null) {
-            return List.of(new Result.Evidence(name(load) + " got successful HTTP replies after the recovery"), open);
+            return List.of(
+                    new RuleResult.Evidence(name(load) + " got successful HTTP replies after the recovery"), open);
         }
         boolean othersShowIt = !run.ownLoad().withoutClient()
                 || run.ownLoad().loads().stream()
@@ -111,14 +113,14 @@ final class OwnLoadRules {
         return List.of(
                 othersShowIt || !run.behavior().requiresEvidence()
                         ? open
-                        : new Result.Doubt(
+                        : new RuleResult.Doubt(
                                 Cause.LOAD_UNOBSERVED,
                                 "nothing shows that " + name(load)
                                         + " was served again: Faultline saw no successful HTTP reply, and " + reason));
     }
 
-    private static Result failed(Load load, String how) {
-        return new Result.Doubt(Cause.LOAD_FAILED, name(load) + " " + how);
+    private static RuleResult failed(Load load, String how) {
+        return new RuleResult.Doubt(Cause.LOAD_FAILED, name(load) + " " + how);
     }
 
     private static String name(Load load) {

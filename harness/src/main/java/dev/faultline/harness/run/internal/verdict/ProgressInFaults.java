@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The default rule: while the active faults leave a connected majority, an operation must succeed on one of its nodes.
- * This class has the demands of single faults; {@link SegmentDemands} adds those of overlapping ones.
+ * This class has the demands of single faults; {@link ProgressInOverlaps} adds those of overlapping ones.
  */
 final class ProgressInFaults implements ProgressRule {
     /**
@@ -75,7 +75,7 @@ final class ProgressInFaults implements ProgressRule {
                                 .anyMatch(
                                         wait -> !wait.before() && window.name().equals(wait.fault())))
                 .toList();
-        ofSegments = new SegmentDemands(test, faults.faults(), failover)
+        ofSegments = new ProgressInOverlaps(test, faults.faults(), failover)
                 .all().stream()
                         .filter(demand -> prolonged.stream()
                                 .noneMatch(window -> demand.from < end(window) && window.injectStart() < demand.to))
@@ -104,7 +104,7 @@ final class ProgressInFaults implements ProgressRule {
 
     @Override
     public Set<String> served(History history) {
-        Successes successes = new Successes(history);
+        SuccessIndex successes = new SuccessIndex(history);
         return Stream.concat(demands.stream(), ofSegments.stream())
                 .filter(demand -> successes
                         .within(demand.from, demand.to, demand.nodes)
@@ -116,9 +116,9 @@ final class ProgressInFaults implements ProgressRule {
 
     /** One outage breaks many demands of segments, and is reported once. */
     @Override
-    public List<Result> results(Set<String> served) {
+    public List<RuleResult> results(Set<String> served) {
         if (demands.isEmpty() && ofSegments.isEmpty()) {
-            return Result.exempt("no fault left a quorum that had to serve");
+            return RuleResult.exempt("no fault left a quorum that had to serve");
         }
         List<Demand> missed = new ArrayList<>(demands);
         missed.removeIf(demand -> served.contains(demand.name()));
@@ -129,15 +129,15 @@ final class ProgressInFaults implements ProgressRule {
             }
         }
         if (missed.isEmpty()) {
-            return Result.evidence(
+            return RuleResult.evidence(
                     served.size(),
                     "requests succeeded in " + NameList.count(served.size(), "period")
                             + " in which faults left a quorum");
         }
         return missed.stream()
-                .<Result>map(
-                        demand -> new Result.Doubt(Cause.NO_PROGRESS, "no operation succeeded during " + demand.during)
-                                .about(demand.fault))
+                .<RuleResult>map(demand -> new RuleResult.Doubt(
+                                Cause.NO_PROGRESS, "no operation succeeded during " + demand.during)
+                        .about(demand.fault))
                 .toList();
     }
 
@@ -175,7 +175,7 @@ final class ProgressInFaults implements ProgressRule {
     /** In a run that waits for no failover, a longer timeout makes longer faults brief. */
     static long briefNanos(TestRecord test) {
         double timeout = test.opTimeoutSeconds();
-        return (long) (1e9 * (Behavior.of(test).waitsForEvidence() ? 1 : timeout));
+        return (long) (1e9 * (ReleaseBehavior.of(test).waitsForEvidence() ? 1 : timeout));
     }
 
     static long start(Window window) {

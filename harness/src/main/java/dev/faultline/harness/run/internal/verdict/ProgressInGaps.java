@@ -46,7 +46,7 @@ final class ProgressInGaps implements ProgressRule {
     /** A request that waited for the heal and then succeeded is progress too, so only its completion counts. */
     @Override
     public Set<String> served(History history) {
-        Successes successes = new Successes(history);
+        SuccessIndex successes = new SuccessIndex(history);
         return gaps.stream()
                 .filter(gap -> successes.completed(gap.from, gap.to).findAny().isPresent())
                 .map(Gap::next)
@@ -54,11 +54,11 @@ final class ProgressInGaps implements ProgressRule {
     }
 
     @Override
-    public List<Result> results(Set<String> served) {
+    public List<RuleResult> results(Set<String> served) {
         int needed = (gaps.size() + ONE_IN - 1) / ONE_IN;
         return served.size() >= needed
-                ? Result.exempt("--safety-only requires service only between faults")
-                : List.of(new Result.Doubt(
+                ? RuleResult.exempt("--safety-only requires service only between faults")
+                : List.of(new RuleResult.Doubt(
                         Cause.NO_PROGRESS_BETWEEN_FAULTS,
                         String.format(
                                 Locale.ROOT,

@@ -27,5 +27,5 @@ interface ProgressRule {
     Set<String> served(History history);
 
     /** The evidence of progress, or the doubts if the run made too little. */
-    List<Result> results(Set<String> served);
+    List<RuleResult> results(Set<String> served);
 }

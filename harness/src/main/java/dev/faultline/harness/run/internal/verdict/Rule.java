@@ -6,17 +6,17 @@ import java.util.List;
 /** One requirement of a {@link Claim}, or one thing that the verdict must disclose. A rule reads only the stored run. */
 @FunctionalInterface
 interface Rule {
-    List<Result> check(StoredRun run);
+    List<RuleResult> check(StoredRun run);
 
     /** A rule that must give evidence, an exemption or an objection. If it gives none, its claim is not shown. */
     static Rule required(Rule rule) {
         return run -> {
-            List<Result> results = new ArrayList<>(rule.check(run));
+            List<RuleResult> results = new ArrayList<>(rule.check(run));
             if (results.stream().allMatch(result -> result.state().isEmpty())) {
                 results.add(
                         !run.behavior().requiresEvidence()
-                                ? new Result.Exempt("the run's release did not require this evidence")
-                                : new Result.NoEvidence());
+                                ? new RuleResult.Exempt("the run's release did not require this evidence")
+                                : new RuleResult.NoEvidence());
             }
             return results;
         };

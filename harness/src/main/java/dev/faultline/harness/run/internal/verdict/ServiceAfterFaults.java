@@ -1,10 +1,10 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.internal.closing.ReturnToService;
-import dev.faultline.harness.run.internal.legacy.HalfShareTally;
+import dev.faultline.harness.run.internal.legacy.HalfShareRecoveryTally;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.internal.LoadRecord.Attempts;
@@ -26,7 +26,7 @@ final class ServiceAfterFaults {
 
     private ServiceAfterFaults() {}
 
-    static List<Result> check(StoredRun run) {
+    static List<RuleResult> check(StoredRun run) {
         if (run.isScripted()) {
             return List.of();
         }
@@ -34,21 +34,21 @@ final class ServiceAfterFaults {
         List<Kind> kinds = stored == null ? null : ReturnToService.decide(stored);
         List<String> outages = !run.mustServe() ? List.of() : kinds == null ? withoutClosingLoad(run) : of(run, kinds);
         if (!outages.isEmpty()) {
-            return Result.doubts(Cause.OUTAGE_AFTER_FAULTS, outages.stream());
+            return RuleResult.doubts(Cause.OUTAGE_AFTER_FAULTS, outages.stream());
         }
-        List<Result> results = new ArrayList<>();
+        List<RuleResult> results = new ArrayList<>();
         UnexplainedErrors.unseenReturn(
                         run.service(), run.faults(), run.workload().answers(), run.failover())
                 .or(() -> run.behavior().waitsForEvidence() ? Optional.empty() : partlyDown(run))
-                .ifPresent(remark -> results.add(new Result.Remark(remark)));
+                .ifPresent(remark -> results.add(new RuleResult.Remark(remark)));
         if (kinds != null && !run.faults().faults().isEmpty()) {
             ReturnToService test = new ReturnToService(kinds);
             for (Kind kind : kinds) {
                 List<String> untested = test.untested(kind);
                 if (kind.state() == State.NOT_SENT) {
-                    results.add(new Result.NotChecked("no " + kind.name() + " was sent after the last fault"));
+                    results.add(new RuleResult.NotChecked("no " + kind.name() + " was sent after the last fault"));
                 } else if (!untested.isEmpty()) {
-                    results.add(new Result.NotChecked(kind.name() + " on " + String.join(" ", untested)
+                    results.add(new RuleResult.NotChecked(kind.name() + " on " + String.join(" ", untested)
                             + " after the last fault (too few requests)"));
                 }
             }
@@ -67,7 +67,7 @@ final class ServiceAfterFaults {
         Attempts before = Attempts.NONE;
         Attempts after = Attempts.NONE;
         for (Operation call : run.service().operations()) {
-            boolean served = Reply.to(call, run.workload().answers()).serves();
+            boolean served = ReplyCategory.to(call, run.workload().answers()).serves();
             before = call.completedAt() >= 0 && call.completedAt() < firstFault ? before.plus(served) : before;
             after = call.invokedAt() >= recovered ? after.plus(served) : after;
         }
@@ -116,8 +116,8 @@ final class ServiceAfterFaults {
         if (outage.isPresent() || faults.faults().isEmpty()) {
             return outage.stream().toList();
         }
-        HalfShareTally tally =
-                new HalfShareTally(answers, run.failover().plusNanos(UnexplainedErrors.FINAL_OUTAGE_NANOS_MAX));
+        HalfShareRecoveryTally tally =
+                new HalfShareRecoveryTally(answers, run.failover().plusNanos(UnexplainedErrors.FINAL_OUTAGE_NANOS_MAX));
         long firstFault =
                 faults.faults().stream().mapToLong(Window::injectStart).min().orElseThrow();
         long lastHeal = UnexplainedErrors.lastHeal(faults);

@@ -9,43 +9,45 @@ import java.util.Set;
 final class ServiceRules {
     private ServiceRules() {}
 
-    static List<Result> keptServing(StoredRun run) {
+    static List<RuleResult> keptServing(StoredRun run) {
         if (!run.mustServe()) {
-            return Result.exempt("the clients followed a script, or changed the cluster's members");
+            return RuleResult.exempt("the clients followed a script, or changed the cluster's members");
         }
         ProgressRule rule = run.progress();
         Set<String> served = new HashSet<>(run.earlier().served());
         served.addAll(rule.served(run.service()));
-        List<Result> missed = run.test().safetyOnly() ? List.of() : FailoverRules.missed(run);
+        List<RuleResult> missed = run.test().safetyOnly() ? List.of() : FailoverRules.missed(run);
         // Faults that followed a missed failover were not prolonged, so they show nothing more.
-        List<Result> results = missed.isEmpty() ? rule.results(served) : missed;
-        return run.ownLoad().withoutClient() && results.stream().noneMatch(Result.Doubt.class::isInstance)
-                ? Result.exempt("only the port was probed")
+        List<RuleResult> results = missed.isEmpty() ? rule.results(served) : missed;
+        return run.ownLoad().withoutClient() && results.stream().noneMatch(RuleResult.Doubt.class::isInstance)
+                ? RuleResult.exempt("only the port was probed")
                 : results;
     }
 
-    static List<Result> recovered(StoredRun run) {
+    static List<RuleResult> recovered(StoredRun run) {
         FaultsRecord.Recovery recovery = run.faults().recovery();
         if (recovery == null) {
             return List.of(
-                    new Result.Doubt(Cause.INTERRUPTED, "the run ended before the cluster's recovery was checked"));
+                    new RuleResult.Doubt(Cause.INTERRUPTED, "the run ended before the cluster's recovery was checked"));
         }
         return recovery.recoveredAt() == null
-                ? List.of(new Result.Doubt(Cause.NOT_RECOVERED, "the cluster did not recover: " + recovery.detail()))
-                : List.of(new Result.Evidence("the system was ready at the end: " + recovery.criterion()));
+                ? List.of(
+                        new RuleResult.Doubt(Cause.NOT_RECOVERED, "the cluster did not recover: " + recovery.detail()))
+                : List.of(new RuleResult.Evidence("the system was ready at the end: " + recovery.criterion()));
     }
 
     /** A readiness check can pass although every request fails. */
-    static List<Result> servedAfterFaults(StoredRun run) {
+    static List<RuleResult> servedAfterFaults(StoredRun run) {
         if (run.ownLoad().withoutClient()) {
-            return Result.exempt("only the port was probed");
+            return RuleResult.exempt("only the port was probed");
         }
         long healed = UnexplainedErrors.lastHeal(run.faults());
         long served = run.service().operations().stream()
                 .filter(call -> call.invokedAt() >= healed && run.serves(call))
                 .count();
         return served == 0 && (!run.mustServe() || run.load().kinds() == null)
-                ? Result.exempt("the run had no closing load")
-                : Result.evidence(served, "it served " + NameList.count(served, "request") + " when no fault was left");
+                ? RuleResult.exempt("the run had no closing load")
+                : RuleResult.evidence(
+                        served, "it served " + NameList.count(served, "request") + " when no fault was left");
     }
 }

@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.run.internal.steady.RequestKind;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -44,17 +44,18 @@ final class StalledOperations {
         lastHeal = UnexplainedErrors.lastHeal(record);
         Map<List<String>, Set<String>> baselineRefusals = new HashMap<>();
         for (Operation operation : history.operations()) {
-            Reply reply = Reply.to(operation, answers);
+            ReplyCategory reply = ReplyCategory.to(operation, answers);
             String kind = RequestKind.of(operation);
             String error = String.valueOf(operation.error());
             Set<String> baseline = baselineRefusals.computeIfAbsent(
                     List.of(String.valueOf(operation.node()), kind), any -> new HashSet<>());
             if (operation.completedAt() < firstFault && reply.serves()) {
                 baseline.clear();
-            } else if (operation.completedAt() < firstFault && reply == Reply.REFUSED) {
+            } else if (operation.completedAt() < firstFault && reply == ReplyCategory.REFUSED) {
                 baseline.add(error);
             }
-            boolean isNew = reply == Reply.UNKNOWN || (reply == Reply.REFUSED && !baseline.contains(error));
+            boolean isNew =
+                    reply == ReplyCategory.UNKNOWN || (reply == ReplyCategory.REFUSED && !baseline.contains(error));
             byKind.computeIfAbsent(kind, any -> new ArrayList<>()).add(new Attempt(operation, reply.serves(), isNew));
         }
         byKind.values().removeIf(attempts -> attempts.stream().noneMatch(Attempt::served));

@@ -8,7 +8,7 @@ import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Witness;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.judge.ReplicaVerdict;
+import dev.faultline.harness.run.internal.verdict.analysis.ReplicaVerdict;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;

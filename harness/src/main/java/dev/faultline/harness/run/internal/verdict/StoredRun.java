@@ -12,17 +12,17 @@ import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.client.internal.ReadsBack;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.measure.internal.Downtime;
-import dev.faultline.harness.measure.internal.Offer;
+import dev.faultline.harness.measure.internal.OfferedLoad;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
-import dev.faultline.harness.run.internal.legacy.Behavior;
-import dev.faultline.harness.run.judge.HistoryWindow;
-import dev.faultline.harness.run.judge.OperationsBeforeWindow;
-import dev.faultline.harness.run.judge.ReplicaVerdict;
-import dev.faultline.harness.run.judge.RunConditions;
-import dev.faultline.harness.run.judge.TerminalText;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
+import dev.faultline.harness.run.internal.verdict.analysis.HistoryWindow;
+import dev.faultline.harness.run.internal.verdict.analysis.MeasurementInputs;
+import dev.faultline.harness.run.internal.verdict.analysis.OperationsBeforeWindow;
+import dev.faultline.harness.run.internal.verdict.analysis.ReplicaVerdict;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
@@ -30,10 +30,10 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
 import dev.faultline.harness.store.internal.RestartCounts;
-import dev.faultline.harness.store.internal.SweepRecord;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,7 +65,7 @@ public final class StoredRun {
     private final OperationsBeforeWindow earlier;
     private final History history;
     private final History service;
-    private final Optional<LateData> late;
+    private final Optional<LateVisibleWrites> late;
     private final Finding ofWorkload;
     private final Optional<ReplicaVerdict> replicas;
     private final boolean inMemory;
@@ -119,7 +119,7 @@ public final class StoredRun {
             throw new UncheckedIOException("cannot read " + folder.history() + ": " + e.getMessage(), e);
         }
         service = service(history);
-        late = behavior().waitsForLateData() ? LateData.of(workload, options, history) : Optional.empty();
+        late = behavior().waitsForLateData() ? LateVisibleWrites.of(workload, options, history) : Optional.empty();
         Finding found = unlessCutShort(checkHistory());
         ofWorkload =
                 late.map(data -> data.revise(found, workload.checker(options))).orElse(found);
@@ -153,7 +153,7 @@ public final class StoredRun {
                 || BackupRecord.read(folder).isPresent();
     }
 
-    /** A sweep that was stopped while it read its data back has not given late writes their time. */
+    /** A crash-point search that was stopped while it read its data back has not given late writes their time. */
     private Finding unlessCutShort(Finding found) {
         boolean mayBeLate = faults.recovery() == null
                 && workload instanceof ReadsBack readable
@@ -162,7 +162,7 @@ public final class StoredRun {
                 && expects.expectation(options).isPresent();
         return mayBeLate
                         && found.verdict() instanceof Invalid
-                        && SweepRecord.read(folder).isPresent()
+                        && CrashTrialsRecord.read(folder).isPresent()
                 ? new Finding(
                         found.checker(),
                         Unknown.Kind.MAY_BE_STALE.because("the run was stopped before its final reads"),
@@ -202,8 +202,8 @@ public final class StoredRun {
     }
 
     /** A run is judged by the rules of its own release. */
-    Behavior behavior() {
-        return Behavior.of(testRecord);
+    ReleaseBehavior behavior() {
+        return ReleaseBehavior.of(testRecord);
     }
 
     OwnLoadRecord ownLoad() {
@@ -227,8 +227,8 @@ public final class StoredRun {
 
     /** How the run offered its load; null for a closed loop at a constant rate. */
     @Nullable
-    Offer offer() {
-        Offer offer = RunConditions.offer(test, folder);
+    OfferedLoad offer() {
+        OfferedLoad offer = MeasurementInputs.offer(test, folder);
         return offer == null || load.extendedTo() == null
                 ? offer
                 : offer.steadyAfter(Duration.ofNanos(Math.round(testRecord.timeLimitSeconds() * 1e9)));
@@ -253,12 +253,12 @@ public final class StoredRun {
     }
 
     History service(History part) {
-        return Successes.without(workload.servedLocally(), part);
+        return SuccessIndex.without(workload.servedLocally(), part);
     }
 
     /** Whether the system answered the operation. A refusal that the workload expects is an answer. */
     boolean serves(Operation operation) {
-        return Reply.to(operation, workload.answers()).serves();
+        return ReplyCategory.to(operation, workload.answers()).serves();
     }
 
     /** The finding of the workload's own checker. */
@@ -267,7 +267,7 @@ public final class StoredRun {
     }
 
     /** Empty unless the final reads were repeated. */
-    Optional<LateData> late() {
+    Optional<LateVisibleWrites> late() {
         return late;
     }
 

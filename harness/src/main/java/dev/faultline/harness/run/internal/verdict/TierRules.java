@@ -18,13 +18,13 @@ final class TierRules {
     private TierRules() {}
 
     /** A member that answered requests must answer them after the faults. Silence is no failure, since it may be idle. */
-    static List<Result> membersAnswerAgain(StoredRun run) {
+    static List<RuleResult> membersAnswerAgain(StoredRun run) {
         Topology topology = run.test().topology();
         if (topology.entry().isEmpty() || run.faults().faults().isEmpty()) {
             return List.of();
         }
         List<Route> all = MemberAnswers.read(run.folder());
-        List<Result> results = new ArrayList<>();
+        List<RuleResult> results = new ArrayList<>();
         Map<String, List<String>> namesByGap = new LinkedHashMap<>();
         for (Group group : topology.groups()) {
             for (String node : group.nodes()) {
@@ -38,13 +38,13 @@ final class TierRules {
                         group.hasData() ? Optional.of("clients cannot read this data directly") : gap(routes);
                 // A former leader may rightly refuse what it used to answer.
                 if (failing.isPresent() && !group.hasLeader()) {
-                    results.add(new Result.Doubt(Cause.MEMBER_NOT_SERVING, failure(name, failing.get())));
+                    results.add(new RuleResult.Doubt(Cause.MEMBER_NOT_SERVING, failure(name, failing.get())));
                 } else if (gap.isEmpty()) {
                     long answered = routes.stream()
                             .filter(route -> !route.healthCheck())
                             .mapToLong(route -> route.after().answered())
                             .sum();
-                    results.addAll(Result.evidence(
+                    results.addAll(RuleResult.evidence(
                             answered,
                             name + " answered at least " + answered + " of its callers' requests after the faults"));
                 } else if (mayFailUnnoticed(topology, group, node)) {
@@ -55,7 +55,7 @@ final class TierRules {
             }
         }
         namesByGap.forEach((gap, names) ->
-                results.add(new Result.NotChecked("the recovery of " + NameList.some(names) + " (" + gap + ")")));
+                results.add(new RuleResult.NotChecked("the recovery of " + NameList.some(names) + " (" + gap + ")")));
         return results;
     }
 

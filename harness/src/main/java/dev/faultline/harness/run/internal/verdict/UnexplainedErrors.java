@@ -3,8 +3,8 @@ package dev.faultline.harness.run.internal.verdict;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.client.TakesOperations;
-import dev.faultline.harness.measure.history.Reply;
-import dev.faultline.harness.run.judge.FirstErrors;
+import dev.faultline.harness.measure.history.ReplyCategory;
+import dev.faultline.harness.run.internal.verdict.analysis.FirstErrors;
 import dev.faultline.harness.store.FaultsRecord;
 import java.time.Duration;
 import java.util.List;
@@ -93,7 +93,7 @@ final class UnexplainedErrors {
     private static List<Operation> servedAfter(long time, History history, Set<String> answers) {
         return history.operations().stream()
                 .filter(operation -> operation.completedAt() >= time
-                        && Reply.to(operation, answers).serves())
+                        && ReplyCategory.to(operation, answers).serves())
                 .toList();
     }
 

@@ -32,13 +32,13 @@ final class UnreachedGroups {
     /** @param empty whether no member was running; otherwise the group had only lost its quorum */
     private record Unreached(Group group, boolean empty, String sentence) {}
 
-    static List<Result> check(StoredRun run) {
+    static List<RuleResult> check(StoredRun run) {
         if (run.ownLoad().withoutClient()) {
             return List.of();
         }
         return find(run).stream()
-                .<Result>map(unreached ->
-                        new Result.Remark(unreached.sentence(), run.ofWorkload().verdict() instanceof Invalid))
+                .<RuleResult>map(unreached -> new RuleResult.Remark(
+                        unreached.sentence(), run.ofWorkload().verdict() instanceof Invalid))
                 .toList();
     }
 

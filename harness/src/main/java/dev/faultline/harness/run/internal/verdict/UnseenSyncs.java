@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
-import dev.faultline.harness.fault.internal.trap.Loss;
+import dev.faultline.harness.fault.internal.trap.LostData;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord.Proof;
@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 final class UnseenSyncs {
     private UnseenSyncs() {}
 
-    static List<Result.Remark> of(StoredRun run, Verdict verdict) {
+    static List<RuleResult.Remark> of(StoredRun run, Verdict verdict) {
         if (verdict instanceof Valid || !run.behavior().explainsInDetail()) {
             return List.of();
         }
         return run.faults().faults().stream().anyMatch(UnseenSyncs::discardedChanges) || lostPowerInFirstStart(run)
-                ? List.of(new Result.Remark(
+                ? List.of(new RuleResult.Remark(
                         "Faultline's disk sees fsync, but not sync() or syncfs(): if the system relies"
                                 + " on those two, a real disk may have kept what the power failure discarded"))
                 : List.of();
@@ -33,7 +33,7 @@ final class UnseenSyncs {
     /** A disk that ignores fsync would ignore the other calls too. */
     private static boolean discardedChanges(Window fault) {
         Proof proof = fault.proof();
-        return proof != null && !fault.has(FaultEffect.DAMAGES_DATA) && Loss.isIn(proof.measurements());
+        return proof != null && !fault.has(FaultEffect.DAMAGES_DATA) && LostData.isIn(proof.measurements());
     }
 
     /** A run stores only the descriptions of these faults. */

@@ -14,12 +14,12 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.internal.DamagedFileException;
 import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.report.stored.NewLogErrors;
-import dev.faultline.harness.run.judge.NamedVerdict;
-import dev.faultline.harness.run.judge.Narrowing;
-import dev.faultline.harness.run.judge.ReplayScript;
-import dev.faultline.harness.run.judge.ResultsEdn;
-import dev.faultline.harness.run.judge.TerminalText;
-import dev.faultline.harness.run.judge.VerdictRecords;
+import dev.faultline.harness.run.internal.verdict.analysis.CounterexampleRefiner;
+import dev.faultline.harness.run.internal.verdict.analysis.ReplayScript;
+import dev.faultline.harness.run.internal.verdict.analysis.ResultsEdn;
+import dev.faultline.harness.run.internal.verdict.analysis.ServiceNameRewriter;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecords;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
@@ -53,14 +53,14 @@ public final class VerdictFiles {
     /** Writes only {@code verdict.json}. */
     public static VerdictRecord writeVerdict(StoredRun run, Clock clock, long began) {
         TestRecord test = run.test();
-        Results results = Results.of(run);
+        VerdictResults results = VerdictResults.of(run);
         long millis = (clock.nanos() - began) / 1_000_000;
         ServiceNames names = new ServiceNames(test.topology());
         Verdict outcome = results.judgement().verdict();
-        List<Reason> causes = results.causes(unlessFailing(() -> Starvation.notice(run), Optional.empty()));
+        List<Reason> causes = results.causes(unlessFailing(() -> CpuStarvation.notice(run), Optional.empty()));
         VerdictRecord explained = explain(run, results.judgement(), causes, names.withLeaders(run.faults()), millis);
-        List<Result.Remark> hints =
-                new ArrayList<>(unlessFailing(() -> DeclarationHints.of(run, explained), List.of()));
+        List<RuleResult.Remark> hints =
+                new ArrayList<>(unlessFailing(() -> ClientDeclarationHints.of(run, explained), List.of()));
         hints.addAll(unlessFailing(() -> UnseenSyncs.of(run, outcome), List.of()));
         Optional<String> logError = outcome instanceof Invalid
                 ? unlessFailing(
@@ -69,7 +69,7 @@ public final class VerdictFiles {
                 : Optional.empty();
         VerdictRecord remarked = results.addTo(
                 explained, causes, hints, logError.map(TerminalText::line).orElse(null));
-        VerdictRecord verdict = NamedVerdict.of(remarked, names, run.history());
+        VerdictRecord verdict = ServiceNameRewriter.of(remarked, names, run.history());
         Json.write(run.folder().verdict(), verdict);
         return verdict;
     }
@@ -116,8 +116,8 @@ public final class VerdictFiles {
                     unlessFailing(() -> WitnessEvidence.of(invalid.witness(), checker, history), List.of()));
             return records.told(invalid.witness(), lost(run));
         }
-        History narrowed =
-                Narrowing.toProvedCuts(history, faults, run.workload().reads());
+        History narrowed = CounterexampleRefiner.toProvedCuts(
+                history, faults, run.workload().reads());
         return run.workload().checker(run.options()).check(narrowed) instanceof Invalid again
                         && again.witness() instanceof LinearizabilityWitness clearer
                 ? records.notLinearizable(

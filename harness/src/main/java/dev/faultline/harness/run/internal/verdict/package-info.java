@@ -1,4 +1,4 @@
-/** The rules that decide the verdict of a stored run. {@link Rules} lists them, and {@link Cause} what they can find. */
+/** The rules that decide the verdict of a stored run. {@link Claim} lists them, and {@link Cause} what they can find. */
 @NullMarked
 package dev.faultline.harness.run.internal.verdict;
 

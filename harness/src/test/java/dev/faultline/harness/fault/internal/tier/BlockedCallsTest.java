@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 /** What a fault blocks decides whether the system is expected to serve during it. */
 class BlockedCallsTest {
     private static final Link TO_APP = new Link("n1", "n2");
-    private static final Selection ALL = new Selection(100, 0);
+    private static final RequestSelection ALL = new RequestSelection(100, 0);
 
     @Test
     void errors_for_one_path_excuse_no_outage() {
-        Calls calls = Calls.on(List.of(TO_APP));
+        TargetedRequests calls = TargetedRequests.on(List.of(TO_APP));
         assertThat(new HttpFault(calls, ALL, "/", 503, 0).cut()).containsExactly(TO_APP);
         assertThat(new HttpFault(calls, ALL, "/admin", 503, 0).cut()).isEmpty();
     }
@@ -49,12 +49,12 @@ class BlockedCallsTest {
 
     @Test
     void clients_cannot_use_a_node_only_if_all_their_requests_fail() {
-        Calls clients = Calls.ofClients(List.of("n1"));
+        TargetedRequests clients = TargetedRequests.ofClients(List.of("n1"));
         assertThat(new LostReplies(clients, ALL).closedToClients()).containsExactly("n1");
         assertThat(new HttpFault(clients, ALL, "/", 503, 0).closedToClients()).containsExactly("n1");
         assertThat(List.of(
-                        new LostReplies(clients, new Selection(99, 0)),
-                        new LostReplies(Calls.on(List.of(TO_APP)), ALL),
+                        new LostReplies(clients, new RequestSelection(99, 0)),
+                        new LostReplies(TargetedRequests.on(List.of(TO_APP)), ALL),
                         new HttpFault(clients, ALL, "/admin", 503, 0),
                         new HttpFault(clients, ALL, "/", 0, 100)))
                 .allMatch(fault -> fault.closedToClients().isEmpty());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.measure.history.CallTable;
-import dev.faultline.harness.measure.history.ClientTime;
+import dev.faultline.harness.measure.history.ClientTimeWeights;
 import dev.faultline.harness.store.ShardFigures;
 import dev.faultline.harness.store.ShardFigures.Placement;
 import dev.faultline.harness.store.ShardFigures.Rebalancing;
@@ -52,7 +52,7 @@ class ShardMeasurementTest {
         }
         CallTable calls = CallTable.of(History.of(events), Set.of(), Set.of(), SECOND, 10 * SECOND);
         return new ShardMeasurement(List.of(samples), 0, call -> List.of((Long) call.argument()), key -> key)
-                .of(calls, new ClientTime(calls, KEYS, 10 * SECOND));
+                .of(calls, new ClientTimeWeights(calls, KEYS, 10 * SECOND));
     }
 
     @Test

@@ -98,7 +98,7 @@ class StateReaderTest {
 
     @Test
     void data_is_not_destroyed_on_nodes_that_are_no_containers_of_the_run() {
-        assertThatThrownBy(() -> Destruction.destroyData(cluster.field))
+        assertThatThrownBy(() -> DataDestruction.destroyData(cluster.field))
                 .hasMessage("Faultline destroys data only in containers that the run created");
         assertThat(cluster.nodes())
                 .allMatch(node -> cluster.system.process(node).isPresent());

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.closing;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.ProcessId;
-import dev.faultline.harness.run.internal.legacy.HalfShareTally;
+import dev.faultline.harness.run.internal.legacy.HalfShareRecoveryTally;
 import dev.faultline.harness.run.internal.steady.LoadWatch;
 import dev.faultline.harness.run.internal.steady.SteadyState;
 import dev.faultline.harness.store.internal.LoadRecord;
@@ -28,7 +28,7 @@ final class ScriptedService {
     private static final int TURNS_MAX = 300;
 
     private final LoadWatch watch;
-    private final ServiceTally tally;
+    private final RecoveryTally tally;
     private long now;
     private long firstFault = Long.MAX_VALUE;
     private long healed = Long.MAX_VALUE;
@@ -38,7 +38,7 @@ final class ScriptedService {
         List<String> nodes = expand(before);
         watch = new LoadWatch(new ChanceTest.Idle(), new SteadyState(0.1, RECOVERY_TIME, nodes.size()), false, null);
         tally = oldRules
-                ? new HalfShareTally(Set.of(), RECOVERY_TIME)
+                ? new HalfShareRecoveryTally(Set.of(), RECOVERY_TIME)
                 : new ClientTally(watch, Set.of(), RECOVERY_TIME, nodes.size(), Set::of);
         IntStream.range(0, 100).forEach(turn -> send(nodes, turn));
         firstFault = now;
@@ -46,7 +46,7 @@ final class ScriptedService {
     }
 
     /** Heals a fault, and runs the load for this many turns. */
-    ServiceTally load(String script, int turns) {
+    RecoveryTally load(String script, int turns) {
         List<String> nodes = expand(script);
         now += SECOND;
         healed = now;

@@ -36,8 +36,8 @@ class ReadBackTest {
     }
 
     /** The writes of 1, 2 and 3 are acknowledged, and the last two overlap. That of 4 has failed, and that of 5 timed out early. */
-    private static WriteLog log(boolean overwrites) {
-        WriteLog log = new WriteLog(new OneKey(overwrites));
+    private static WriteTracker log(boolean overwrites) {
+        WriteTracker log = new WriteTracker(new OneKey(overwrites));
         write(log, 5, 0, 1, Outcome.INFO);
         write(log, 1, 2, 3, Outcome.OK);
         write(log, 2, 4, 6, Outcome.OK);
@@ -46,7 +46,7 @@ class ReadBackTest {
         return log;
     }
 
-    private static void write(WriteLog log, int value, long from, long to, Outcome outcome) {
+    private static void write(WriteTracker log, int value, long from, long to, Outcome outcome) {
         Invocation write = new Invocation(from, 0, 0, "write", value);
         log.invoked(write);
         log.completed(write, outcome, to);

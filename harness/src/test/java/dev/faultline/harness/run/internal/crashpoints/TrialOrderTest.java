@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
-import dev.faultline.harness.store.internal.SweepRecord.Outcome;
-import dev.faultline.harness.store.internal.SweepRecord.Pair;
-import dev.faultline.harness.store.internal.SweepRecord.Point;
-import dev.faultline.harness.store.internal.SweepRecord.Trial;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Outcome;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Pair;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Point;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Trial;
 import dev.faultline.harness.time.Seed;
 import java.util.ArrayList;
 import java.util.List;

@@ -88,7 +88,7 @@ class AlertPollerTest {
         PrometheusSetup.Ready ready = new PrometheusSetup.Ready(
                 api, record, List.of(), List.of(), List.of(), List.of(), Topology.NONE, clock, clock.nanos());
         // The server's reply has rules and targets, but is no result of a query.
-        try (Recording recording = new Recording(ready, folder, clock.nanos())) {
+        try (PrometheusRecorder recording = new PrometheusRecorder(ready, folder, clock.nanos())) {
             recording.finish(new FaultsRecord(List.of(), null, List.of()), () -> false, note -> {});
         }
         assertThat(SkippedChecks.read(folder)).singleElement().asString().contains("alert rule");

@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.steady;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.store.internal.Decision;
+import dev.faultline.harness.store.internal.TimingDecision;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class DecisionLogTest {
 
     @Test
     void the_rules_decide_what_was_not_recorded() {
-        DecisionLog replay = new DecisionLog(List.of(new Decision("waits", 1, 10, 0)));
+        DecisionLog replay = new DecisionLog(List.of(new TimingDecision("waits", 1, 10, 0)));
 
         assertThat(replay.decide("waits", 7, false)).isTrue();
         assertThat(replay.decide("goes on", 7, false)).isFalse();

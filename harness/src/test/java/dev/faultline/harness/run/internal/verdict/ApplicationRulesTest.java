@@ -95,6 +95,6 @@ class ApplicationRulesTest {
             throws IOException {
         StoredRun stored =
                 run.file(new ContainerTraffic(own, fromPeers, Map.of())::write).store(directory);
-        return ApplicationRules.usedTheContainers(stored).stream().noneMatch(Result.Doubt.class::isInstance);
+        return ApplicationRules.usedTheContainers(stored).stream().noneMatch(RuleResult.Doubt.class::isInstance);
     }
 }

@@ -84,7 +84,7 @@ class CheckRulesTest {
         var run = withCheck(When.SOMETIMES, results)
                 .file(folder -> CheckRecord.append(folder, alone ? List.of() : List.of(silent)));
 
-        assertThat(Results.lacksOnlySometimes(run.verdict(directory))).isEqualTo(excused);
+        assertThat(VerdictResults.lacksOnlySometimes(run.verdict(directory))).isEqualTo(excused);
     }
 
     @ParameterizedTest
@@ -243,7 +243,7 @@ class CheckRulesTest {
         var ofLambda =
                 new StoredRun(stored.system(), new LambdaLoad(), stored.options(), stored.folder(), Long.MAX_VALUE);
 
-        assertThat(ApplicationRules.didWork(ofLambda)).hasSize(doubts).allMatch(Result.Doubt.class::isInstance);
+        assertThat(ApplicationRules.didWork(ofLambda)).hasSize(doubts).allMatch(RuleResult.Doubt.class::isInstance);
     }
 
     @Test

@@ -13,10 +13,10 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.internal.CpuWait;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.store.internal.LoadRecord;
 import dev.faultline.harness.store.internal.LoadRecord.Wait;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
-import dev.faultline.harness.store.internal.SweepRecord;
 import dev.faultline.harness.store.internal.VerdictLines;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,10 +88,10 @@ class ClaimTest {
     @Test
     void silence_shows_nothing_even_beside_the_evidence_of_another_rule() throws IOException {
         StoredRun stored = run.store(directory);
-        Rule silent = any -> Result.evidence(0, "nothing");
-        Rule remark = any -> List.of(new Result.Remark("a remark"));
-        Rule sees = any -> Result.evidence(1, "a reply");
-        Rule exempt = any -> Result.exempt("not asked for");
+        Rule silent = any -> RuleResult.evidence(0, "nothing");
+        Rule remark = any -> List.of(new RuleResult.Remark("a remark"));
+        Rule sees = any -> RuleResult.evidence(1, "a reply");
+        Rule exempt = any -> RuleResult.exempt("not asked for");
 
         assertThat(Stream.of(
                         List.of(silent),
@@ -150,20 +150,24 @@ class ClaimTest {
         "0.5.0, COMPLETE, F1, 0, false, valid"
     })
     void a_sweep_must_read_back_acknowledged_data_after_a_trap(
-            String release, SweepRecord.Ending ending, String fault, long acknowledged, boolean read, String expected)
+            String release,
+            CrashTrialsRecord.Ending ending,
+            String fault,
+            long acknowledged,
+            boolean read,
+            String expected)
             throws IOException {
-        SweepRecord.Trial trial = new SweepRecord.Trial(
-                new SweepRecord.Pair("kill", "sync", "wal", "load"),
+        CrashTrialsRecord.Trial trial = new CrashTrialsRecord.Trial(
+                new CrashTrialsRecord.Pair("kill", "sync", "wal", "load"),
                 1,
                 "n3",
                 fault,
-                SweepRecord.Outcome.RECOVERED,
+                CrashTrialsRecord.Outcome.RECOVERED,
                 acknowledged,
                 read);
         run.test("faultline", release)
-                .file(
-                        new SweepRecord(List.of(), List.of(), List.of(trial), List.of(), Map.of(), ending, List.of())
-                                ::write);
+                .file(new CrashTrialsRecord(
+                        List.of(), List.of(), List.of(trial), List.of(), Map.of(), ending, List.of())::write);
 
         assertThat(codes()).isEqualTo(expected);
     }

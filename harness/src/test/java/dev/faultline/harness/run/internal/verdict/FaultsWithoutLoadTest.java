@@ -43,7 +43,7 @@ class FaultsWithoutLoadTest {
 
     private static List<String> causes(Recorded recorded, Window... windows) {
         return FaultRules.withoutLoad(test("kill"), recorded.history(), faults(windows)).stream()
-                .map(Result.Doubt::sentence)
+                .map(RuleResult.Doubt::sentence)
                 .toList();
     }
 

@@ -68,8 +68,8 @@ class OwnLoadRulesTest {
     private List<Cause> causes(EditedRun run, List<Run> runs, List<Sample> traffic) throws IOException {
         var load = new OwnLoadRecord(List.of(new Load("shoppers", runs, traffic, Ending.PASSED, null)), false);
         return OwnLoadRules.check(run.file(load::write).store(directory)).stream()
-                .filter(Result.Doubt.class::isInstance)
-                .map(result -> ((Result.Doubt) result).cause())
+                .filter(RuleResult.Doubt.class::isInstance)
+                .map(result -> ((RuleResult.Doubt) result).cause())
                 .toList();
     }
 }

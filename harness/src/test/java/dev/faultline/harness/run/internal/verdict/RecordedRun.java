@@ -55,14 +55,14 @@ record RecordedRun(TestRecord test, History history, FaultsRecord faults, Worklo
     /** @param majorityServes false where clients change the members */
     static List<String> causes(TestRecord test, History history, FaultsRecord faults, boolean majorityServes) {
         return new RecordedRun(test, history, faults, new AnyOperations("registers", !majorityServes))
-                .doubts().stream().map(Result.Doubt::sentence).toList();
+                .doubts().stream().map(RuleResult.Doubt::sentence).toList();
     }
 
-    List<Result.Doubt> doubts() {
+    List<RuleResult.Doubt> doubts() {
         return MEANINGFUL.stream()
                 .flatMap(rule -> apply(rule::check).stream())
-                .filter(Result.Doubt.class::isInstance)
-                .map(Result.Doubt.class::cast)
+                .filter(RuleResult.Doubt.class::isInstance)
+                .map(RuleResult.Doubt.class::cast)
                 .toList();
     }
 

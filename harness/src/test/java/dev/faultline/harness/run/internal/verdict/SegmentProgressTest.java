@@ -9,7 +9,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
-import dev.faultline.harness.store.internal.Episode;
+import dev.faultline.harness.store.internal.FaultEpisode;
 import dev.faultline.harness.store.internal.LoadRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,8 +44,8 @@ class SegmentProgressTest {
         FaultsRecord record = new FaultsRecord(faults.windows(), Recorded.RECOVERY, List.of());
         ProgressRule rule = ProgressRule.of(Recorded.lasting(60, "kill"), record, failover, LoadRecord.NONE);
         return rule.results(rule.served(recorded.history())).stream()
-                .filter(Result.Doubt.class::isInstance)
-                .map(doubt -> ((Result.Doubt) doubt).sentence())
+                .filter(RuleResult.Doubt.class::isInstance)
+                .map(doubt -> ((RuleResult.Doubt) doubt).sentence())
                 .toList();
     }
 
@@ -59,8 +59,9 @@ class SegmentProgressTest {
                 .windows();
         Path file = folder.resolve("faults.json");
         Json.write(file, new FaultsRecord(windows, null, List.of()));
-        List<Episode> episodes = Episode.of(Json.read(file, FaultsRecord.class).faults());
-        assertThat(episodes).map(Episode::name).containsExactly("F1+F2+F3", "F4");
+        List<FaultEpisode> episodes =
+                FaultEpisode.of(Json.read(file, FaultsRecord.class).faults());
+        assertThat(episodes).map(FaultEpisode::name).containsExactly("F1+F2+F3", "F4");
         List<String> left = List.of("n1", "n3");
         assertThat(episodes.get(0).segments())
                 .containsExactly(

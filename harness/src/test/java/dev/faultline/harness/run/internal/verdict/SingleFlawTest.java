@@ -72,7 +72,7 @@ class SingleFlawTest {
         TestRecord test = Recorded.test("partition").withObjectives(List.of("lost-writes<1"));
         RecordedRun run = new RecordedRun(test, Recorded.healthy().history(), Recorded.faults(Recorded.proved()));
 
-        assertThat(run.apply(Results::of).judgement().verdict())
+        assertThat(run.apply(VerdictResults::of).judgement().verdict())
                 .isInstanceOfSatisfying(
                         Unknown.class, unknown -> assertThat(unknown.cause()).contains("lost-writes"));
     }

@@ -40,7 +40,7 @@ final class TroubleshootingPage {
         NO_PERMISSION(
                 "this user may not access the Docker socket",
                 "nodeimage/provision",
-                "nodeimage/provision/Engine",
+                "nodeimage/provision/EngineSetup",
                 "Run `sudo usermod -aG docker $USER` and log in again."),
         NO_IMAGE(
                 "is not present locally and cannot be pulled",

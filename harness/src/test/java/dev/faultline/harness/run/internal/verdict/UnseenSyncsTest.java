@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
-import dev.faultline.harness.fault.internal.trap.Loss;
+import dev.faultline.harness.fault.internal.trap.LostData;
 import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 
 class UnseenSyncsTest {
     private static final Verdict INVALID = Verdict.invalid(Witness.of("an element was lost"));
-    private static final Map<String, Object> BYTES = new Loss(9, 9, 1, 0, 0, 0).numbers();
-    private static final Map<String, Object> NAME = new Loss(0, 0, 0, 1, 0, 0).numbers();
+    private static final Map<String, Object> BYTES = new LostData(9, 9, 1, 0, 0, 0).numbers();
+    private static final Map<String, Object> NAME = new LostData(0, 0, 0, 1, 0, 0).numbers();
 
     @SuppressWarnings("deprecation")
-    private static List<Result.Remark> remarks(
+    private static List<RuleResult.Remark> remarks(
             Verdict verdict, String shape, Map<String, Object> numbers, String... firstStart) {
         Proof proof = new Proof(true, 2, 3, "", "", numbers);
         List<String> hit = List.of("n3");
@@ -54,7 +54,7 @@ class UnseenSyncsTest {
     @Test
     void a_verdict_that_the_limit_cannot_explain_does_not_name_it() {
         assertThat(remarks(Verdict.valid(), "trap-lose", BYTES)).isEmpty();
-        assertThat(remarks(INVALID, "trap-lose", Loss.NONE.numbers())).isEmpty();
+        assertThat(remarks(INVALID, "trap-lose", LostData.NONE.numbers())).isEmpty();
         assertThat(remarks(INVALID, "lie", Map.of("n3", BYTES))).isEmpty();
         assertThat(remarks(INVALID, "slow", Map.of(), "n1 was killed before a sync of wal"))
                 .isEmpty();

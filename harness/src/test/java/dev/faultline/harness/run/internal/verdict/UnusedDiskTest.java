@@ -32,7 +32,7 @@ class UnusedDiskTest {
             PARTITION.proof(),
             null);
 
-    private static List<Result> results(Window fault, Consumer<RunFolder> points) {
+    private static List<RuleResult> results(Window fault, Consumer<RunFolder> points) {
         return new RecordedRun(Recorded.test(fault.kind()), Recorded.healthy().history(), Recorded.faults(fault))
                 .apply(points, MissingFaults::diskWasUsed);
     }
@@ -42,7 +42,8 @@ class UnusedDiskTest {
         assertThat(results(FULL_DISK, CrashPoints.NONE::write))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Result.Doubt.class, doubt -> assertThat(doubt.cause()).isEqualTo(Cause.DISK_UNUSED));
+                        RuleResult.Doubt.class,
+                        doubt -> assertThat(doubt.cause()).isEqualTo(Cause.DISK_UNUSED));
     }
 
     @Test

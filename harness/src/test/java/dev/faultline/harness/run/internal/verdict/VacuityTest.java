@@ -53,10 +53,10 @@ class VacuityTest {
         History all = healthy().history();
         Set<String> local =
                 Set.copyOf(all.operations().stream().map(Operation::function).toList());
-        assertThat(RecordedRun.causes(test("partition"), Successes.without(local, all), faults(proved()), true))
+        assertThat(RecordedRun.causes(test("partition"), SuccessIndex.without(local, all), faults(proved()), true))
                 .anyMatch(cause -> cause.startsWith("no operation succeeded during"));
         assertThat(RecordedRun.causes(
-                        test("partition"), Successes.without(Set.of("poll"), all), faults(proved()), true))
+                        test("partition"), SuccessIndex.without(Set.of("poll"), all), faults(proved()), true))
                 .isEmpty();
     }
 
@@ -224,8 +224,9 @@ class VacuityTest {
 
     @Test
     void of_hundreds_of_causes_a_sentence_tells_the_first_and_counts_the_rest() {
-        assertThat(Results.joined(List.of("a", "b"))).isEqualTo("a; b");
-        assertThat(Results.joined(List.of("a", "b", "c", "d", "e", "f", "g"))).isEqualTo("a; b; c; d; e; and 2 more");
+        assertThat(VerdictResults.joined(List.of("a", "b"))).isEqualTo("a; b");
+        assertThat(VerdictResults.joined(List.of("a", "b", "c", "d", "e", "f", "g")))
+                .isEqualTo("a; b; c; d; e; and 2 more");
     }
 
     @Test

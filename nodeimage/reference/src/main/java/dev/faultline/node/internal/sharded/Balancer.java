@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param controller makes a change, and then runs the action
  */
 record Balancer(
-        Term term,
+        LeaderTerm term,
         Supplier<ShardMap> current,
         BiConsumer<ShardMap.Change, Runnable> controller,
         ShardedOptions options) {

@@ -12,13 +12,13 @@ import java.util.function.Consumer;
  * The leader of the controller's group. It serves the shard map, and carries out the {@link Balancer}'s changes, one at a
  * time. Every step is idempotent, so a new leader repeats the steps of the change that its predecessor left unfinished.
  */
-final class Controller implements Group.Service {
+final class Controller implements RaftGroupReplica.Service {
 
-    private final Term term;
+    private final LeaderTerm term;
     private final ControllerLog log;
     private final Balancer balancer;
 
-    Controller(Term term, ControllerLog log, ShardedOptions options) {
+    Controller(LeaderTerm term, ControllerLog log, ShardedOptions options) {
         this.term = term;
         this.log = log;
         balancer = new Balancer(term, log::map, this::change, options);
@@ -69,7 +69,7 @@ final class Controller implements Group.Service {
             if (answer instanceof Answer.Records frozen) {
                 call(move.target(), new Request.Install(version, range, frozen.records()), () -> publish(plan, drop));
             } else {
-                term.after(Term.RETRY_NANOS, () -> move(plan, move, then));
+                term.after(LeaderTerm.RETRY_NANOS, () -> move(plan, move, then));
             }
         });
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The controller's durable state: the published shard map, and the one change that may be in progress. */
-final class ControllerLog implements Group.Machine {
+final class ControllerLog implements RaftGroupReplica.Machine {
 
     /** @param next the map after the change */
     record Plan(ShardMap.Change change, ShardMap next) {}

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The leader of the coordinator's group. It logs each transaction and saga, and runs the protocol for it. */
-final class Coordinator implements Group.Service {
+final class Coordinator implements RaftGroupReplica.Service {
 
     /** The coordinator's side of one transaction or saga. */
     interface Protocol {
@@ -29,14 +29,14 @@ final class Coordinator implements Group.Service {
 
     private static final long END_DELAY_NANOS = 200 * ShardedOptions.MILLI;
 
-    private final Term term;
+    private final LeaderTerm term;
     private final CoordinatorLog log;
     private final Router router;
     private final ShardedOptions options;
     private final Map<Long, Consumer<Answer>> waiting = new HashMap<>();
     private final List<Long> ended = new ArrayList<>();
 
-    Coordinator(Term term, CoordinatorLog log, Router router, ShardedOptions options) {
+    Coordinator(LeaderTerm term, CoordinatorLog log, Router router, ShardedOptions options) {
         this.term = term;
         this.log = log;
         this.router = router;

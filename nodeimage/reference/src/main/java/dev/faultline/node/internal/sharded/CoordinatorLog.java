@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The coordinator's durable state: the transactions and sagas that have begun and not ended, and all decisions. */
-final class CoordinatorLog implements Group.Machine {
+final class CoordinatorLog implements RaftGroupReplica.Machine {
 
     private record State(Map<Long, Request.Begin> open, Map<Long, Outcome> decisions) {}
 

@@ -43,7 +43,7 @@ record GroupEnv(Env node, int group) implements Env {
 
     @Override
     public Storage storage() {
-        return new PrefixedStorage(node.storage(), Group.name(group) + "-", new HashMap<>());
+        return new PrefixedStorage(node.storage(), RaftGroupReplica.name(group) + "-", new HashMap<>());
     }
 
     @Override
@@ -54,8 +54,8 @@ record GroupEnv(Env node, int group) implements Env {
     /** Measurements of elections assume one leader, so only the coordinator's group uses the plain kinds of event. */
     @Override
     public void tell(Event event) {
-        String kind = group == Group.COORDINATOR ? event.kind() : "group-" + event.kind();
-        node.tell(new Event(kind, Group.name(group) + " " + event.detail(), event.subject(), event.term()));
+        String kind = group == RaftGroupReplica.COORDINATOR ? event.kind() : "group-" + event.kind();
+        node.tell(new Event(kind, RaftGroupReplica.name(group) + " " + event.detail(), event.subject(), event.term()));
     }
 
     private record PrefixedStorage(Storage all, String prefix, Map<String, String> names) implements Storage {

@@ -2,10 +2,10 @@ package dev.faultline.node.internal.sharded;
 
 import dev.faultline.node.Bug;
 import dev.faultline.node.internal.sharded.data.Key;
-import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.Range;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
-import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,19 +17,19 @@ import java.util.SortedMap;
  */
 final class Locks {
 
-    private final SortedMap<Long, Part> holders;
+    private final SortedMap<Long, TransactionPart> holders;
     private final ShardedOptions options;
 
-    Locks(SortedMap<Long, Part> holders, ShardedOptions options) {
+    Locks(SortedMap<Long, TransactionPart> holders, ShardedOptions options) {
         this.holders = holders;
         this.options = options;
     }
 
-    SortedMap<Long, Part> holders() {
+    SortedMap<Long, TransactionPart> holders() {
         return holders;
     }
 
-    void acquire(long id, Part part) {
+    void acquire(long id, TransactionPart part) {
         holders.put(id, part);
     }
 
@@ -54,7 +54,7 @@ final class Locks {
 
     private static boolean readsWhatIsWritten(ReadWriteSet reader, ReadWriteSet writer) {
         for (Key key : writer.writes().keySet()) {
-            if (Span.anyContains(reader.reads(), key)) {
+            if (KeySpan.anyContains(reader.reads(), key)) {
                 return true;
             }
         }

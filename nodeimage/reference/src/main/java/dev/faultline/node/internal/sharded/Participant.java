@@ -5,11 +5,11 @@ import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
 import dev.faultline.node.internal.sharded.data.Codec;
 import dev.faultline.node.internal.sharded.data.Key;
-import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.Range;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
 import dev.faultline.node.internal.sharded.data.Request;
-import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import dev.faultline.node.internal.sharded.data.Versioned;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,14 +23,14 @@ import java.util.function.Function;
  * The replicated state of a data group, which is one participant in transactions. Votes, locks and outcomes are changed only
  * by log entries, so they are durable before anyone hears of them, and they survive the group's leader.
  */
-final class Participant implements Group.Machine {
+final class Participant implements RaftGroupReplica.Machine {
 
     /** A transaction that is in doubt. */
     private record Prepared(Request.Prepare request, Outcome state) {}
 
     private record Snapshot(
             Shards.State shards,
-            SortedMap<Long, Part> locks,
+            SortedMap<Long, TransactionPart> locks,
             SortedMap<Long, Prepared> prepared,
             Map<Long, Outcome> outcomes) {}
 
@@ -75,7 +75,7 @@ final class Participant implements Group.Machine {
     }
 
     /** Whether a part could commit now: the group serves its keys, they are not locked, and its reads are still current. */
-    Outcome validate(Part part) {
+    Outcome validate(TransactionPart part) {
         if (!shards.serve(part.ranges())) {
             return Outcome.WRONG_GROUP;
         }
@@ -84,9 +84,10 @@ final class Participant implements Group.Machine {
         }
         SortedMap<Key, Long> versions = shards.read(part, Versioned::version);
         if (options.has(Bug.PHANTOMS_NOT_VALIDATED)) {
-            List<Span> spans = part.transaction().reads();
+            List<KeySpan> spans = part.transaction().reads();
             versions.keySet()
-                    .removeIf(key -> !part.transaction().versions().containsKey(key) && !spans.contains(Span.of(key)));
+                    .removeIf(
+                            key -> !part.transaction().versions().containsKey(key) && !spans.contains(KeySpan.of(key)));
         }
         return versions.equals(part.transaction().versions()) ? Outcome.OK : Outcome.CONFLICT;
     }
@@ -117,7 +118,7 @@ final class Participant implements Group.Machine {
         return outcomes.computeIfAbsent(id, same -> decision);
     }
 
-    private Outcome commitOnePhase(Part part) {
+    private Outcome commitOnePhase(TransactionPart part) {
         Outcome outcome = validate(part);
         if (outcome == Outcome.OK) {
             write(part);
@@ -125,7 +126,7 @@ final class Participant implements Group.Machine {
         return outcome;
     }
 
-    private void write(Part part) {
+    private void write(TransactionPart part) {
         part.transaction().writes().forEach(shards::put);
     }
 
@@ -162,12 +163,12 @@ final class Participant implements Group.Machine {
     }
 
     /** The prepared transactions whose locks conflict with a part. */
-    List<Long> lockHolders(Part part) {
+    List<Long> lockHolders(TransactionPart part) {
         return locks.conflictsWith(part.transaction());
     }
 
     /** The committed records of a part, whether they are locked or not. */
-    Answer read(Part part) {
+    Answer read(TransactionPart part) {
         return shards.serve(part.ranges())
                 ? new Answer.Records(shards.read(part, record -> record))
                 : Outcome.WRONG_GROUP;

@@ -3,28 +3,28 @@ package dev.faultline.node.internal.sharded;
 import dev.faultline.node.Bug;
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
-import dev.faultline.node.internal.sharded.data.Part;
 import dev.faultline.node.internal.sharded.data.Request;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** The leader of a data group. It serves reads, puts all other requests into the log, and keeps the participant's timers. */
-final class ParticipantLeader implements Group.Service {
+final class ParticipantLeader implements RaftGroupReplica.Service {
 
     /** A read is forgotten after this time. A router that still waits for it sends it again. */
     private static final long BLOCKED_NANOS = 1_000 * ShardedOptions.MILLI;
 
     /** @param awaited the transactions that held its locks when it arrived; waiting for later ones too could starve it */
-    private record BlockedRead(Part part, List<Long> awaited, Consumer<Answer> reply) {}
+    private record BlockedRead(TransactionPart part, List<Long> awaited, Consumer<Answer> reply) {}
 
-    private final Term term;
+    private final LeaderTerm term;
     private final Participant participant;
     private final ShardedOptions options;
     private final Map<Long, BlockedRead> blocked = new LinkedHashMap<>();
 
-    ParticipantLeader(Term term, Participant participant, ShardedOptions options) {
+    ParticipantLeader(LeaderTerm term, Participant participant, ShardedOptions options) {
         this.term = term;
         this.participant = participant;
         this.options = options;
@@ -36,7 +36,7 @@ final class ParticipantLeader implements Group.Service {
             term.log(new Request.Forget(), forgotten -> {});
         }
         // The others may have decided without this participant while it was down, so it must hear from all of them.
-        participant.inDoubt().forEach(transaction -> awaitDecision(transaction, Calls.FOREVER));
+        participant.inDoubt().forEach(transaction -> awaitDecision(transaction, LeaderRpc.FOREVER));
     }
 
     @Override

@@ -5,11 +5,11 @@ import dev.faultline.node.Env;
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
 import dev.faultline.node.internal.sharded.data.Key;
-import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
 import dev.faultline.node.internal.sharded.data.Request;
 import dev.faultline.node.internal.sharded.data.ShardMap;
-import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import dev.faultline.node.internal.sharded.data.Versioned;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class Router {
         lastId = env.random().nextLong() >>> 2;
     }
 
-    void serve(Calls.Caller caller, Request request, Consumer<Answer> client) {
+    void serve(LeaderRpc.Caller caller, Request request, Consumer<Answer> client) {
         if (request instanceof Request.Query query) {
             route(caller, then -> scatterGather(caller, query.spans(), then), client);
         } else if (request instanceof Request.Commit commit && options.has(Bug.INDEX_OUTSIDE_TRANSACTION)) {
@@ -44,46 +44,47 @@ final class Router {
         } else if (request instanceof Request.Commit commit) {
             route(caller, then -> commit(caller, commit.transaction(), then), client);
         } else if (request instanceof Request.RunSaga saga) {
-            caller.call(Group.COORDINATOR, new Request.BeginSaga(newId(), saga.steps()), client);
+            caller.call(RaftGroupReplica.COORDINATOR, new Request.BeginSaga(newId(), saga.steps()), client);
         } else if (request instanceof Request.ListInDoubt) {
             caller.callAll(options.dataGroups(), group -> request, answers -> client.accept(allIds(answers)));
         } else if (request instanceof Request.ListSagas) {
-            caller.call(Group.COORDINATOR, request, client);
+            caller.call(RaftGroupReplica.COORDINATOR, request, client);
         } else if (request instanceof Request.GetMap) {
-            caller.call(Group.CONTROLLER, request, client);
+            caller.call(RaftGroupReplica.CONTROLLER, request, client);
         } else {
             client.accept(Outcome.REFUSED);
         }
     }
 
     /** Sends a request to the group that owns a key. */
-    void callOwner(Calls.Caller caller, Key key, Request request, Consumer<Answer> then) {
+    void callOwner(LeaderRpc.Caller caller, Key key, Request request, Consumer<Answer> then) {
         long position = options.placement().position(key);
         route(caller, answered -> caller.call(cachedMap.at(position).group(), request, answered), then);
     }
 
     /** Repeats an attempt, each time with a refreshed map, for as long as a group says that it is the wrong one. */
-    private void route(Calls.Caller caller, Consumer<Consumer<Answer>> attempt, Consumer<Answer> then) {
+    private void route(LeaderRpc.Caller caller, Consumer<Consumer<Answer>> attempt, Consumer<Answer> then) {
         attempt.accept(answer -> {
             if (answer != Outcome.WRONG_GROUP) {
                 then.accept(answer);
                 return;
             }
-            caller.call(Group.CONTROLLER, new Request.GetMap(), refreshed -> {
+            caller.call(RaftGroupReplica.CONTROLLER, new Request.GetMap(), refreshed -> {
                 if (!(refreshed instanceof Answer.CurrentMap current)) {
                     then.accept(Outcome.WRONG_GROUP);
                 } else if (current.map().version() > cachedMap.version()) {
                     cachedMap = current.map();
                     route(caller, attempt, then);
                 } else {
-                    env.after(Term.RETRY_NANOS, () -> route(caller, attempt, then));
+                    env.after(LeaderTerm.RETRY_NANOS, () -> route(caller, attempt, then));
                 }
             });
         });
     }
 
-    private void scatterGather(Calls.Caller caller, List<Span> spans, Consumer<Answer> then) {
-        SortedMap<Integer, Part> parts = Part.divide(ReadWriteSet.reading(spans), cachedMap, options.placement());
+    private void scatterGather(LeaderRpc.Caller caller, List<KeySpan> spans, Consumer<Answer> then) {
+        SortedMap<Integer, TransactionPart> parts =
+                TransactionPart.divide(ReadWriteSet.reading(spans), cachedMap, options.placement());
         long id = newId();
         caller.callAll(parts.keySet(), group -> new Request.Read(id, partOf(parts, group)), answers -> {
             SortedMap<Key, Versioned> records = new TreeMap<>();
@@ -98,15 +99,15 @@ final class Router {
         });
     }
 
-    private void commit(Calls.Caller caller, ReadWriteSet transaction, Consumer<Answer> then) {
-        SortedMap<Integer, Part> parts = Part.divide(transaction, cachedMap, options.placement());
+    private void commit(LeaderRpc.Caller caller, ReadWriteSet transaction, Consumer<Answer> then) {
+        SortedMap<Integer, TransactionPart> parts = TransactionPart.divide(transaction, cachedMap, options.placement());
         if (transaction.writes().isEmpty()) {
             validate(caller, parts, then);
         } else if (parts.size() == 1) {
             int group = parts.firstKey();
             caller.call(group, new Request.CommitOnePhase(newId(), partOf(parts, group)), then);
         } else {
-            caller.call(Group.COORDINATOR, new Request.BeginTransaction(newId(), parts), then);
+            caller.call(RaftGroupReplica.COORDINATOR, new Request.BeginTransaction(newId(), parts), then);
         }
     }
 
@@ -114,7 +115,8 @@ final class Router {
      * A read-only transaction needs neither locks nor a coordinator. All its reads ended before any validation began, so
      * if every record is unchanged and unlocked, the values that it read were all current at one moment in between.
      */
-    private static void validate(Calls.Caller caller, SortedMap<Integer, Part> parts, Consumer<Answer> then) {
+    private static void validate(
+            LeaderRpc.Caller caller, SortedMap<Integer, TransactionPart> parts, Consumer<Answer> then) {
         caller.callAll(
                 parts.keySet(),
                 group -> new Request.Validate(partOf(parts, group)),
@@ -125,9 +127,9 @@ final class Router {
     }
 
     /** For a seeded bug. */
-    private void commitIndexAfterwards(Calls.Caller caller, ReadWriteSet transaction, Consumer<Answer> client) {
+    private void commitIndexAfterwards(LeaderRpc.Caller caller, ReadWriteSet transaction, Consumer<Answer> client) {
         SortedMap<Key, List<Long>> entries =
-                new Span(Key.Table.INDEX, Long.MIN_VALUE, Long.MAX_VALUE).of(transaction.writes());
+                new KeySpan(Key.Table.INDEX, Long.MIN_VALUE, Long.MAX_VALUE).of(transaction.writes());
         ReadWriteSet index = ReadWriteSet.writing(new TreeMap<>(entries));
         entries.clear();
         route(caller, then -> commit(caller, transaction, then), answer -> {
@@ -138,7 +140,7 @@ final class Router {
         });
     }
 
-    static Part partOf(SortedMap<Integer, Part> parts, int group) {
+    static TransactionPart partOf(SortedMap<Integer, TransactionPart> parts, int group) {
         return Objects.requireNonNull(parts.get(group));
     }
 

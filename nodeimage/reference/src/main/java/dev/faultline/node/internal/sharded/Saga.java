@@ -11,13 +11,13 @@ import java.util.List;
 final class Saga implements Coordinator.Protocol {
 
     private final Coordinator coordinator;
-    private final Term term;
+    private final LeaderTerm term;
     private final Router router;
     private final long id;
     private final List<Request.Step> steps;
     private final long timeoutNanos;
 
-    Saga(Coordinator coordinator, Term term, Router router, Request.BeginSaga saga, ShardedOptions options) {
+    Saga(Coordinator coordinator, LeaderTerm term, Router router, Request.BeginSaga saga, ShardedOptions options) {
         this.coordinator = coordinator;
         this.term = term;
         this.router = router;
@@ -34,7 +34,7 @@ final class Saga implements Coordinator.Protocol {
     /** Forward recovery repeats all steps. It never gives up on one, because the pivot may already have run. */
     @Override
     public void recover() {
-        act(0, Calls.FOREVER);
+        act(0, LeaderRpc.FOREVER);
     }
 
     /**
@@ -47,7 +47,7 @@ final class Saga implements Coordinator.Protocol {
             return;
         }
         Request.Step step = steps.get(index);
-        Calls.Caller caller = term.within(index == steps.size() - 1 ? Calls.FOREVER : waitNanos);
+        LeaderRpc.Caller caller = term.within(index == steps.size() - 1 ? LeaderRpc.FOREVER : waitNanos);
         router.callOwner(caller, step.key(), new Request.Act(id, step), answer -> {
             if (answer == Outcome.OK) {
                 act(index + 1, waitNanos);

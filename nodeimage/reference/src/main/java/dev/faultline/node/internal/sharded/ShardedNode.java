@@ -21,39 +21,40 @@ final class ShardedNode {
     private final Env env;
     private final SortedMap<Integer, String> nodes;
     private final ShardedOptions options;
-    private final Map<Integer, Group<?>> groups = new LinkedHashMap<>();
-    private final List<Group<ParticipantLeader>> dataGroups = new ArrayList<>();
+    private final Map<Integer, RaftGroupReplica<?>> groups = new LinkedHashMap<>();
+    private final List<RaftGroupReplica<ParticipantLeader>> dataGroups = new ArrayList<>();
     private final ControllerLog controllerLog;
-    private final Calls calls;
+    private final LeaderRpc calls;
     private final Router router;
 
     ShardedNode(Env env, SortedMap<Integer, String> nodes, ShardedOptions options) {
         this.env = env;
         this.nodes = nodes;
         this.options = options;
-        calls = new Calls(env, List.copyOf(nodes.keySet()), this::leader, frame -> receive(env.self(), frame));
+        calls = new LeaderRpc(env, List.copyOf(nodes.keySet()), this::leader, frame -> receive(env.self(), frame));
         router = new Router(env, options);
         controllerLog = new ControllerLog(options.initialMap());
-        join(Group.CONTROLLER, controllerLog, term -> new Controller(term, controllerLog, options));
+        join(RaftGroupReplica.CONTROLLER, controllerLog, term -> new Controller(term, controllerLog, options));
         CoordinatorLog log = new CoordinatorLog();
-        join(Group.COORDINATOR, log, term -> new Coordinator(term, log, router, options));
+        join(RaftGroupReplica.COORDINATOR, log, term -> new Coordinator(term, log, router, options));
         for (int group : options.dataGroups()) {
             Participant participant = new Participant(group, options);
             join(group, participant, term -> new ParticipantLeader(term, participant, options))
                     .ifPresent(dataGroups::add);
         }
-        groups.values().forEach(Group::start);
+        groups.values().forEach(RaftGroupReplica::start);
     }
 
     /** Creates this node's replica of a group, if it is a member. */
-    private <S extends Group.Service> Optional<Group<S>> join(
-            int id, Group.Machine machine, Function<Term, S> service) {
+    private <S extends RaftGroupReplica.Service> Optional<RaftGroupReplica<S>> join(
+            int id, RaftGroupReplica.Machine machine, Function<LeaderTerm, S> service) {
         SortedMap<Integer, String> members = new TreeMap<>(nodes);
         members.keySet().retainAll(members(id));
         if (!members.containsKey(env.self())) {
             return Optional.empty();
         }
-        Group<S> group = new Group<>(new GroupEnv(env, id), members, options.raft(), machine, service, calls);
+        RaftGroupReplica<S> group =
+                new RaftGroupReplica<>(new GroupEnv(env, id), members, options.raft(), machine, service, calls);
         groups.put(id, group);
         return Optional.of(group);
     }
@@ -64,7 +65,7 @@ final class ShardedNode {
 
     /** The leader of a group, or 0 if this node knows of none. A group without a replica here has only one member. */
     private int leader(int id) {
-        Group<?> group = groups.get(id);
+        RaftGroupReplica<?> group = groups.get(id);
         return group == null ? members(id).get(0) : group.leader();
     }
 
@@ -74,12 +75,12 @@ final class ShardedNode {
 
     void receive(int peer, Frame frame) {
         if (frame instanceof Frame.Consensus consensus) {
-            Group<?> group = groups.get(consensus.group());
+            RaftGroupReplica<?> group = groups.get(consensus.group());
             if (group != null) {
                 group.receive(peer, consensus.message());
             }
         } else if (frame instanceof Frame.Call call) {
-            Group<?> group = groups.get(call.group());
+            RaftGroupReplica<?> group = groups.get(call.group());
             if (group != null && group.leader() == env.self()) {
                 group.serve(
                         call.request(), answer -> calls.send(peer, new Frame.Return(call.caller(), call.id(), answer)));
@@ -111,7 +112,7 @@ final class ShardedNode {
 
     /** The node's role in the coordinator's group, so that faults aimed at the leader hit the coordinator. */
     NodeView view() {
-        Group<?> group = groups.get(Group.COORDINATOR);
-        return group == null ? new NodeView("follower", 0, leader(Group.COORDINATOR), 0, 0) : group.view();
+        RaftGroupReplica<?> group = groups.get(RaftGroupReplica.COORDINATOR);
+        return group == null ? new NodeView("follower", 0, leader(RaftGroupReplica.COORDINATOR), 0, 0) : group.view();
     }
 }

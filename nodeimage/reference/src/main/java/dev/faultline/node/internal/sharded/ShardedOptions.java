@@ -1,7 +1,7 @@
 package dev.faultline.node.internal.sharded;
 
 import dev.faultline.node.Bug;
-import dev.faultline.node.internal.sharded.data.Placement;
+import dev.faultline.node.internal.sharded.data.KeyPlacement;
 import dev.faultline.node.internal.sharded.data.ShardMap;
 import dev.faultline.node.option.Settings;
 import dev.faultline.node.raft.RaftOptions;
@@ -18,7 +18,7 @@ record ShardedOptions(
         Commit commit,
         Replicas coordinator,
         Replicas participants,
-        Placement placement,
+        KeyPlacement placement,
         ShardMap initialMap,
         Resharding resharding,
         long reshardNanos,
@@ -72,11 +72,12 @@ record ShardedOptions(
     /** @throws IllegalArgumentException for an unknown name or value; the message names it and what is allowed */
     static ShardedOptions of(Map<String, String> options) {
         Settings settings = Settings.of(options, NAMES);
-        Placement placement = new Placement(
-                settings.word("sharding", Placement.Sharding.RANGE), settings.word("index", Placement.Index.LOCAL));
+        KeyPlacement placement = new KeyPlacement(
+                settings.word("sharding", KeyPlacement.Sharding.RANGE),
+                settings.word("index", KeyPlacement.Index.LOCAL));
         int shards = settings.number("shards", 6, 1, 1_000);
         int shardKeys = settings.number("shard-keys", 2, 1, Integer.MAX_VALUE);
-        long width = placement.sharding() == Placement.Sharding.HASH ? Placement.HASHES / shards : shardKeys;
+        long width = placement.sharding() == KeyPlacement.Sharding.HASH ? KeyPlacement.HASHES / shards : shardKeys;
         long election = settings.number("election-millis", 500, 10, 600_000) * MILLI;
         int snapshotEntries = settings.number("snapshot-entries", 1_000, 1, 10_000_000);
         return new ShardedOptions(
@@ -84,7 +85,7 @@ record ShardedOptions(
                 settings.word("coordinator", Replicas.REPLICATED),
                 settings.word("participants", Replicas.REPLICATED),
                 placement,
-                ShardMap.initial(settings.number("groups", 3, 1, Group.DATA_GROUPS_MAX), shards, width),
+                ShardMap.initial(settings.number("groups", 3, 1, RaftGroupReplica.DATA_GROUPS_MAX), shards, width),
                 settings.word("resharding", Resharding.NONE),
                 settings.number("reshard-millis", 1_000, 1, 3_600_000) * MILLI,
                 settings.number("timeout-millis", 2_000, 1, 600_000) * MILLI,
@@ -106,10 +107,10 @@ record ShardedOptions(
 
     /** The nodes that have a replica of a group. Single data groups avoid the first node, which has a single coordinator. */
     List<Integer> members(int group, List<Integer> nodes) {
-        if (group == Group.COORDINATOR) {
+        if (group == RaftGroupReplica.COORDINATOR) {
             return coordinator == Replicas.SINGLE ? nodes.subList(0, 1) : nodes;
         }
-        if (group == Group.CONTROLLER || participants == Replicas.REPLICATED || nodes.size() == 1) {
+        if (group == RaftGroupReplica.CONTROLLER || participants == Replicas.REPLICATED || nodes.size() == 1) {
             return nodes;
         }
         return List.of(nodes.get(1 + (group - 1) % (nodes.size() - 1)));

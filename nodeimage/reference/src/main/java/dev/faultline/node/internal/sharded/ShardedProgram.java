@@ -82,10 +82,10 @@ final class ShardedProgram implements NodeProgram {
         try {
             Frame frame = Frame.decode(message);
             if (frame instanceof Frame.Consensus consensus) {
-                return Raft.describe(consensus.message()) + " in " + Group.name(consensus.group());
+                return Raft.describe(consensus.message()) + " in " + RaftGroupReplica.name(consensus.group());
             }
             if (frame instanceof Frame.Call call) {
-                return call.request() + " to " + Group.name(call.group());
+                return call.request() + " to " + RaftGroupReplica.name(call.group());
             }
             return frame instanceof Frame.ClientCall call
                     ? call.request().toString()

@@ -4,11 +4,11 @@ import dev.faultline.node.Bug;
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
 import dev.faultline.node.internal.sharded.data.Key;
-import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.Range;
 import dev.faultline.node.internal.sharded.data.Request;
 import dev.faultline.node.internal.sharded.data.ShardMap;
-import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import dev.faultline.node.internal.sharded.data.Versioned;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,9 +87,9 @@ final class Shards {
     }
 
     /** What the records in the part's spans and ranges hold. The group must {@linkplain #serve serve} those ranges. */
-    <V> SortedMap<Key, V> read(Part part, Function<Versioned, V> content) {
+    <V> SortedMap<Key, V> read(TransactionPart part, Function<Versioned, V> content) {
         SortedMap<Key, V> found = new TreeMap<>();
-        for (Span span : part.transaction().reads()) {
+        for (KeySpan span : part.transaction().reads()) {
             if (span.isOneKey()) {
                 Key key = new Key(span.table(), span.from(), 0);
                 Versioned record = part.covers(position(key)) ? get(key) : Versioned.ABSENT;
@@ -103,7 +103,7 @@ final class Shards {
         return found;
     }
 
-    private void scan(Part part, Span span, BiConsumer<Key, Versioned> each) {
+    private void scan(TransactionPart part, KeySpan span, BiConsumer<Key, Versioned> each) {
         Range positions = options.placement().positions(span);
         for (Shard shard : shards) {
             if (shard.range.overlaps(positions)) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * @param log appends an entry to this participant's log, and passes on the answer
  */
 record TerminationProtocol(
-        Term term, Request.Prepare transaction, long patienceNanos, BiConsumer<Request, Consumer<Answer>> log) {
+        LeaderTerm term, Request.Prepare transaction, long patienceNanos, BiConsumer<Request, Consumer<Answer>> log) {
 
     void run() {
         term.within(patienceNanos)

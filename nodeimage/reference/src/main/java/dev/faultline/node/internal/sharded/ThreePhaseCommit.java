@@ -12,7 +12,8 @@ import java.util.function.Consumer;
  */
 final class ThreePhaseCommit extends TwoPhaseCommit {
 
-    ThreePhaseCommit(Coordinator coordinator, Term term, Request.BeginTransaction transaction, ShardedOptions options) {
+    ThreePhaseCommit(
+            Coordinator coordinator, LeaderTerm term, Request.BeginTransaction transaction, ShardedOptions options) {
         super(coordinator, term, transaction, options);
     }
 
@@ -31,7 +32,8 @@ final class ThreePhaseCommit extends TwoPhaseCommit {
      * A participant that does not acknowledge has voted yes and counts as crashed, so the others commit without it. At
      * least one must acknowledge, or they could all recover as uncertain and abort.
      */
-    static void preCommit(Term term, long timeoutNanos, long id, List<Integer> participants, Consumer<Outcome> decide) {
+    static void preCommit(
+            LeaderTerm term, long timeoutNanos, long id, List<Integer> participants, Consumer<Outcome> decide) {
         term.within(timeoutNanos).callAll(participants, group -> new Request.PreCommit(id), acks -> {
             switch (TerminationProtocol.terminationRule(acks)) {
                 case OK, PRE_COMMITTED -> decide.accept(Outcome.OK);

@@ -3,8 +3,8 @@ package dev.faultline.node.internal.sharded;
 import dev.faultline.node.Bug;
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
-import dev.faultline.node.internal.sharded.data.Part;
 import dev.faultline.node.internal.sharded.data.Request;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -16,13 +16,14 @@ import java.util.function.Consumer;
 class TwoPhaseCommit implements Coordinator.Protocol {
 
     final Coordinator coordinator;
-    final Term term;
+    final LeaderTerm term;
     final long id;
     final List<Integer> participants;
     final ShardedOptions options;
-    private final SortedMap<Integer, Part> parts;
+    private final SortedMap<Integer, TransactionPart> parts;
 
-    TwoPhaseCommit(Coordinator coordinator, Term term, Request.BeginTransaction transaction, ShardedOptions options) {
+    TwoPhaseCommit(
+            Coordinator coordinator, LeaderTerm term, Request.BeginTransaction transaction, ShardedOptions options) {
         this.coordinator = coordinator;
         this.term = term;
         this.id = transaction.id();

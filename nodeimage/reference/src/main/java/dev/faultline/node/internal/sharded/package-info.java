@@ -1,7 +1,7 @@
 /**
- * The node program of the sharded cluster. Every role but the {@code Router} is a Raft {@code Group}, with a durable state
+ * The node program of the sharded cluster. Every role but the {@code Router} is a {@code RaftGroupReplica}, with a durable state
  * machine on each replica and a service on its leader. A new leader recovers the service from the log in {@code takeOver}.
- * {@code Calls} repeats a request until a leader answers, so every request must be idempotent.
+ * {@code LeaderRpc} repeats a request until a leader answers, so every request must be idempotent.
  *
  * <pre>
  * Group        State machine                                 Service

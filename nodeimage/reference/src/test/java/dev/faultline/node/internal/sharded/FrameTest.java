@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Frame;
 import dev.faultline.node.internal.sharded.data.Key;
-import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.Range;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
 import dev.faultline.node.internal.sharded.data.Request;
-import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import dev.faultline.node.wire.MalformedException;
 import java.util.Arrays;
 import java.util.List;
@@ -25,15 +25,15 @@ class FrameTest {
     private static final Frame CALL = new Frame.Call(
             2,
             99,
-            Group.COORDINATOR,
+            RaftGroupReplica.COORDINATOR,
             new Request.BeginTransaction(
                     5,
                     new TreeMap<>(Map.of(
                             1,
-                            new Part(
+                            new TransactionPart(
                                     List.of(Range.ALL),
                                     new ReadWriteSet(
-                                            List.of(Span.of(KEY)),
+                                            List.of(KeySpan.of(KEY)),
                                             new TreeMap<>(Map.of(KEY, 3L)),
                                             new TreeMap<>(Map.of(KEY, List.of(-1L, 2L)))))))));
 
@@ -42,7 +42,7 @@ class FrameTest {
         Frame answer = new Frame.Return(2, 99, Answer.Outcome.CONFLICT);
         assertThat(Frame.decode(CALL.encode())).isEqualTo(CALL);
         assertThat(Frame.decode(answer.encode())).isEqualTo(answer);
-        Frame consensus = new Frame.Consensus(Group.COORDINATOR, new byte[] {1, 2});
+        Frame consensus = new Frame.Consensus(RaftGroupReplica.COORDINATOR, new byte[] {1, 2});
         assertThat(Frame.decode(consensus.encode())).usingRecursiveComparison().isEqualTo(consensus);
     }
 

@@ -12,11 +12,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Key;
-import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.Range;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
 import dev.faultline.node.internal.sharded.data.Request;
-import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import dev.faultline.node.internal.sharded.data.Versioned;
 import java.util.List;
 import java.util.Map;
@@ -134,16 +134,18 @@ class ParticipantTest {
         return found.records().getOrDefault(row(id), Versioned.ABSENT).number();
     }
 
-    private static Request prepare(long id, Part part) {
+    private static Request prepare(long id, TransactionPart part) {
         return new Request.Prepare(id, part, List.of(1, 2));
     }
 
-    private static Part write(long id, long value) {
-        return new Part(List.of(Range.at(id)), ReadWriteSet.writing(new TreeMap<>(Map.of(row(id), List.of(value)))));
+    private static TransactionPart write(long id, long value) {
+        return new TransactionPart(
+                List.of(Range.at(id)), ReadWriteSet.writing(new TreeMap<>(Map.of(row(id), List.of(value)))));
     }
 
-    private static Part scan(long from, long to) {
-        return new Part(List.of(new Range(from, to)), ReadWriteSet.reading(List.of(new Span(Key.Table.ROW, from, to))));
+    private static TransactionPart scan(long from, long to) {
+        return new TransactionPart(
+                List.of(new Range(from, to)), ReadWriteSet.reading(List.of(new KeySpan(Key.Table.ROW, from, to))));
     }
 
     private static Key row(long id) {

@@ -3,10 +3,10 @@ package dev.faultline.node.internal.sharded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.node.internal.sharded.data.Key;
-import dev.faultline.node.internal.sharded.data.Part;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
 import dev.faultline.node.internal.sharded.data.ShardMap;
-import dev.faultline.node.internal.sharded.data.Span;
+import dev.faultline.node.internal.sharded.data.TransactionPart;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,7 +20,7 @@ class PlacementTest {
     @CsvSource({"range, local, 3", "range, global, 1", "hash, local, 3", "hash, global, 1"})
     void a_query_for_one_value_asks_all_groups_only_if_the_index_is_local(String sharding, String index, int groups) {
         ShardedOptions options = ShardedOptions.of(Map.of("sharding", sharding, "index", index));
-        assertThat(parts(options, new Span(Key.Table.INDEX, 7, 8))).hasSize(groups);
+        assertThat(parts(options, new KeySpan(Key.Table.INDEX, 7, 8))).hasSize(groups);
     }
 
     @ParameterizedTest
@@ -29,11 +29,11 @@ class PlacementTest {
         ShardedOptions options = ShardedOptions.of(Map.of("sharding", sharding, "index", index));
         for (int from = -2; from < 14; from++) {
             for (int to = from + 1; to < 15; to++) {
-                Span span = new Span(Key.Table.INDEX, from, to);
-                SortedMap<Integer, Part> parts = parts(options, span);
+                KeySpan span = new KeySpan(Key.Table.INDEX, from, to);
+                SortedMap<Integer, TransactionPart> parts = parts(options, span);
                 for (int id = from; id < to; id++) {
                     long position = options.placement().position(new Key(Key.Table.INDEX, id, 12 - id));
-                    Part part = Router.partOf(
+                    TransactionPart part = Router.partOf(
                             parts, options.initialMap().at(position).group());
                     assertThat(part.covers(position)
                                     && part.transaction().reads().contains(span))
@@ -61,7 +61,7 @@ class PlacementTest {
         return map;
     }
 
-    private static SortedMap<Integer, Part> parts(ShardedOptions options, Span span) {
-        return Part.divide(ReadWriteSet.reading(List.of(span)), options.initialMap(), options.placement());
+    private static SortedMap<Integer, TransactionPart> parts(ShardedOptions options, KeySpan span) {
+        return TransactionPart.divide(ReadWriteSet.reading(List.of(span)), options.initialMap(), options.placement());
     }
 }

@@ -59,7 +59,7 @@ final class BenchCheckers {
             if (withPeer) {
                 buildPeer(folder);
             }
-            WholeProcess whole = WholeProcess.prepared(limit, folder);
+            ColdCheckTimer whole = ColdCheckTimer.prepared(limit, folder);
             System.out.println(BenchRow.heading());
             for (BenchCase one : cases) {
                 right &= time(one, whole, folder);
@@ -79,7 +79,7 @@ final class BenchCheckers {
         }
     }
 
-    private boolean time(BenchCase one, WholeProcess whole, Path folder) throws IOException, InterruptedException {
+    private boolean time(BenchCase one, ColdCheckTimer whole, Path folder) throws IOException, InterruptedException {
         Path file = folder.resolve("history.edn");
         try (OutputStream out = Files.newOutputStream(file)) {
             GenerateCommand.write(one.history(), out);

@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.bench;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Heap;
+import dev.faultline.cli.internal.console.HeapUsage;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.FaultPlan;
@@ -122,7 +122,7 @@ final class BenchHarness {
     private void sampleHeap() {
         if (++seconds % Math.max(1, time.toSeconds() / HEAP_SAMPLES) == 0) {
             System.gc();
-            heap.add(Heap.afterCollection());
+            heap.add(HeapUsage.afterCollection());
         }
     }
 }

@@ -83,45 +83,45 @@ record GrowthCase(String options, String variant, Source source, Damage damage) 
     }
 
     private static void addScripts(Table table) {
-        GrowthScript longList = GrowthScripts::longList;
+        ScalableHistory longList = ScalableHistories::longList;
         table.add(ModelCheck.LIST_APPEND, "one long list", longList::emit);
-        table.add("set", "whole reads", GrowthScripts.growingSet("add")::emit);
+        table.add("set", "whole reads", ScalableHistories.growingSet("add")::emit);
         for (String level : new TreeSet<>(SessionPromises.names())) {
             boolean ofOthers = Set.of("monotonic-writes", "writes-follow-reads").contains(level);
             table.scripted(
                     "register --consistency " + level + KEYED,
-                    ofOthers ? GrowthScripts::othersWrites : GrowthScripts::ownWrites);
+                    ofOthers ? ScalableHistories::othersWrites : ScalableHistories::ownWrites);
         }
-        table.scripted("register --consistency sequential" + KEYED, GrowthScripts::ownWrites);
-        table.scripted("staleness --option versions=2" + KEYED, GrowthScripts::ownWrites);
+        table.scripted("register --consistency sequential" + KEYED, ScalableHistories::ownWrites);
+        table.scripted("staleness --option versions=2" + KEYED, ScalableHistories::ownWrites);
         for (String lock : List.of("mutex", "owner-mutex", "reentrant-mutex", "semaphore-2")) {
-            table.scripted(lock, GrowthScripts::lock);
+            table.scripted(lock, ScalableHistories::lock);
         }
-        table.scripted("map", GrowthScripts::map);
-        table.scripted("multi-register", GrowthScripts::multiRegister);
-        table.scripted("priority-queue", GrowthScripts::priorityQueue);
-        table.scripted("total-queue --option in-order=yes", GrowthScripts::drainedQueue);
-        table.scripted("set-full", GrowthScripts.growingSet("add"));
-        table.scripted("causal-reverse", GrowthScripts.growingSet("write"));
-        table.scripted("bank --option total=20", GrowthScripts::bank);
-        table.scripted("access", GrowthScripts::access);
-        table.scripted("atomic-commit", GrowthScripts::atomicCommit);
-        table.scripted("saga", GrowthScripts::saga);
-        table.scripted("index", GrowthScripts::index);
-        table.scripted("ranges --consistency strict-serializable", GrowthScripts::ranges);
-        table.scripted("cache", GrowthScripts::cache);
-        table.scripted("convergence" + KEYED, GrowthScripts::convergence);
-        table.scripted("election", GrowthScripts::election);
-        table.scripted("files", GrowthScripts::files);
-        table.scripted("log", GrowthScripts::log);
-        table.scripted("long-fork", GrowthScripts::longFork);
-        table.scripted("monotonic", GrowthScripts::monotonic);
-        table.scripted("tasks", GrowthScripts::tasks);
-        table.scripted("unique-ids", GrowthScripts::uniqueIds);
-        table.scripted("views", GrowthScripts::views);
-        table.scripted("watch", GrowthScripts::watch);
-        table.scripted("watch-once", GrowthScripts::watchOnce);
-        table.scripted("windows", GrowthScripts::windows);
+        table.scripted("map", ScalableHistories::map);
+        table.scripted("multi-register", ScalableHistories::multiRegister);
+        table.scripted("priority-queue", ScalableHistories::priorityQueue);
+        table.scripted("total-queue --option in-order=yes", ScalableHistories::drainedQueue);
+        table.scripted("set-full", ScalableHistories.growingSet("add"));
+        table.scripted("causal-reverse", ScalableHistories.growingSet("write"));
+        table.scripted("bank --option total=20", ScalableHistories::bank);
+        table.scripted("access", ScalableHistories::access);
+        table.scripted("atomic-commit", ScalableHistories::atomicCommit);
+        table.scripted("saga", ScalableHistories::saga);
+        table.scripted("index", ScalableHistories::index);
+        table.scripted("ranges --consistency strict-serializable", ScalableHistories::ranges);
+        table.scripted("cache", ScalableHistories::cache);
+        table.scripted("convergence" + KEYED, ScalableHistories::convergence);
+        table.scripted("election", ScalableHistories::election);
+        table.scripted("files", ScalableHistories::files);
+        table.scripted("log", ScalableHistories::log);
+        table.scripted("long-fork", ScalableHistories::longFork);
+        table.scripted("monotonic", ScalableHistories::monotonic);
+        table.scripted("tasks", ScalableHistories::tasks);
+        table.scripted("unique-ids", ScalableHistories::uniqueIds);
+        table.scripted("views", ScalableHistories::views);
+        table.scripted("watch", ScalableHistories::watch);
+        table.scripted("watch-once", ScalableHistories::watchOnce);
+        table.scripted("windows", ScalableHistories::windows);
     }
 
     /** Adds each history in all three states. */
@@ -138,7 +138,7 @@ record GrowthCase(String options, String variant, Source source, Damage damage) 
             add(options, "", GrowthCase.generated(size -> GeneratedHistory.of(object, size)));
         }
 
-        void scripted(String options, GrowthScript script) {
+        void scripted(String options, ScalableHistory script) {
             add(options, "", script::emit);
         }
     }

@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.bench;
 
-import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.harness.cluster.internal.ShortProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,8 +18,9 @@ record TimedProcess(List<String> lines, double millis) {
     /** Runs a process. Neither it nor its descendants outlive the limit, an interrupt or Ctrl-C. */
     static TimedProcess run(ProcessBuilder command, Duration limit) throws IOException, InterruptedException {
         try {
-            ShortProcess ended = Interrupted.awaited(Thread.currentThread()::interrupt, () -> start(command, limit));
-            if (Interrupted.isEnding()) {
+            ShortProcess ended =
+                    GracefulShutdown.awaited(Thread.currentThread()::interrupt, () -> start(command, limit));
+            if (GracefulShutdown.isEnding()) {
                 throw new InterruptedException("the benchmark was stopped");
             }
             String text = ended.result().timedOut() ? "" : ended.result().out();

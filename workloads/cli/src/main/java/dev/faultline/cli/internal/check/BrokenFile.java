@@ -24,7 +24,7 @@ record BrokenFile(
     private static final Pattern FIELD = Pattern.compile(":(type|process|f|value|time|index)\\b");
 
     static BrokenFile of(Path file, HistoryFormatException e) {
-        String hint = OtherFormats.advice(file, e);
+        String hint = WrongFormatHints.advice(file, e);
         String message = e.getMessage() + (hint == null ? "" : "  hint: " + hint);
         return new BrokenFile(file, message, e.expectation(), hint, e.line(), e.column());
     }

@@ -11,7 +11,7 @@ import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.Aliases;
 import dev.faultline.cli.internal.options.ConsistencyOption;
-import dev.faultline.cli.internal.options.MachinesOption;
+import dev.faultline.cli.internal.options.SparkMasterOption;
 import dev.faultline.harness.option.Amounts;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -54,7 +54,7 @@ public final class CheckCommand implements Callable<Integer> {
     private static final String NIL_READS = "--nil-reads";
     private static final Set<String> ELSEWHERE = Set.of("--master", "--conf", "--explain", "--junit", "--summary");
 
-    /** The options that were given, if {@link PlainCheck} parsed them instead of picocli. */
+    /** The options that were given, if {@link FastArgumentParser} parsed them instead of picocli. */
     Set<String> given = Set.of();
 
     @Spec
@@ -223,7 +223,7 @@ public final class CheckCommand implements Callable<Integer> {
     boolean asJson;
 
     @Mixin
-    MachinesOption machines = new MachinesOption();
+    SparkMasterOption machines = new SparkMasterOption();
 
     @Mixin
     ReportOptions reports = new ReportOptions();
@@ -271,9 +271,9 @@ public final class CheckCommand implements Callable<Integer> {
             HistoryFiles.requireNoRun(files);
         }
         List<Path> histories = HistoryFiles.of(files);
-        Explanations explanations = explain == null ? null : Explanations.in(explain, histories);
+        ExplanationFiles explanations = explain == null ? null : ExplanationFiles.in(explain, histories);
         if (machines.isGiven()) {
-            return new CheckElsewhere(this, check, explanations).judge(histories);
+            return new DistributedCheck(this, check, explanations).judge(histories);
         }
         int worst = ExitCode.VALID;
         for (Path file : histories) {

@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.HistoryFormatException;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.ci.internal.TestCase.Status;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.harness.run.judge.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
 import dev.faultline.harness.store.VerdictKind;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -31,7 +31,7 @@ public record CheckOutput(
     }
 
     /** Checks a file, prints the result and returns the exit code. */
-    public int print(Path file, Checking checking, FileCheck check, @Nullable Explanations explanations)
+    public int print(Path file, Checking checking, FileCheck check, @Nullable ExplanationFiles explanations)
             throws IOException, InterruptedException {
         try {
             CheckedFile checked = checking.check(file);

@@ -11,7 +11,7 @@ import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Witness;
-import dev.faultline.harness.run.judge.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public record CheckedFile(
         double parseMillis,
         double checkMillis,
         long peakBytes,
-        FileRanks ranks) {
+        EventRankMapping ranks) {
     private static final int LINE_MAX = 1_000;
 
     private static final int FIELDS_MAX = 8;
@@ -69,7 +69,7 @@ public record CheckedFile(
                 parseMillis,
                 checkMillis,
                 peakBytes,
-                FileRanks.SAME);
+                EventRankMapping.SAME);
     }
 
     /** Counts nothing for a check that hit a limit, because counting needs time and memory too. */
@@ -81,7 +81,7 @@ public record CheckedFile(
     }
 
     /** A copy for an excerpt, which maps its ranks to those of the whole file. */
-    CheckedFile ranked(FileRanks inFile) {
+    CheckedFile ranked(EventRankMapping inFile) {
         return new CheckedFile(
                 file, history, operations, succeeded, prepared, finding, parseMillis, checkMillis, peakBytes, inFile);
     }

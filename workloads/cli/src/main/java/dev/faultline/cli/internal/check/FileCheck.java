@@ -13,7 +13,7 @@ import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
-import dev.faultline.cli.internal.console.Heap;
+import dev.faultline.cli.internal.console.HeapUsage;
 import dev.faultline.harness.internal.BugException;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -83,11 +83,11 @@ public final class FileCheck implements CheckOutput.Checking {
      */
     CheckedFile check(Path file, Path whole) throws IOException {
         if (measuresHeap) {
-            Heap.forgetPeak();
+            HeapUsage.forgetPeak();
         }
         Work work = new Work(file, whole);
         try {
-            return limit == null ? work.perform() : InTime.perform(limit, work::perform, work::known);
+            return limit == null ? work.perform() : DeadlineTask.perform(limit, work::perform, work::known);
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
@@ -157,7 +157,7 @@ public final class FileCheck implements CheckOutput.Checking {
                     finding,
                     millis(end - began),
                     millis(now - end),
-                    measuresHeap ? Heap.peakBytes() : 0);
+                    measuresHeap ? HeapUsage.peakBytes() : 0);
         }
 
         private History read() throws IOException {
@@ -179,7 +179,7 @@ public final class FileCheck implements CheckOutput.Checking {
                 }
                 within = budget.bytes(left);
             }
-            try (Ticking ticking = new Ticking(file)) {
+            try (ElapsedTimeDisplay ticking = new ElapsedTimeDisplay(file)) {
                 Budget timed = within.deadline(() -> {
                     ticking.tick(clock.nanos() - parsed);
                     return isLate();

@@ -111,7 +111,9 @@ final class FileHints {
         Verdict verdict = checked.finding().verdict();
         Supplier<Optional<String>> search = () -> prepared.hint(verdict, () -> clock.nanos() > until);
         // Not every search checks the deadline, and the verdict waits for the hint.
-        return (limit == null ? search.get() : InTime.perform(Duration.ofNanos(left), search, Optional::<String>empty))
+        return (limit == null
+                        ? search.get()
+                        : DeadlineTask.perform(Duration.ofNanos(left), search, Optional::<String>empty))
                 .orElse(null);
     }
 

@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.check;
 
-import dev.faultline.cli.internal.console.Heap;
+import dev.faultline.cli.internal.console.HeapUsage;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,11 +53,11 @@ final class LimitedInput extends FilterInputStream {
     }
 
     private void requireMemory() throws Ended {
-        if (Heap.used() < alarming) {
+        if (HeapUsage.used() < alarming) {
             return;
         }
         System.gc(); // the limit applies only to live objects
-        long used = Heap.used();
+        long used = HeapUsage.used();
         if (used >= heapMax) {
             throw new Ended("the history needs more than " + (heapMax >> 20) + " MiB of memory");
         }

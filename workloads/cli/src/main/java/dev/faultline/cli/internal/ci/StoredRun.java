@@ -3,7 +3,7 @@ package dev.faultline.cli.internal.ci;
 import dev.faultline.harness.objective.figure.Measured.Sample;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.Unit;
-import dev.faultline.harness.objective.internal.Dilution;
+import dev.faultline.harness.objective.internal.DilutableMetrics;
 import dev.faultline.harness.objective.internal.Metric;
 import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.store.FaultsRecord;
@@ -39,7 +39,7 @@ record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, Metri
     /** The worse of the metric's values with and without the run's waits, since an objective must be met by both. */
     Optional<Double> forObjective(Metric metric) {
         Path file = LoadRecord.metricsWithoutWaits(folder);
-        if (!Dilution.affects(metric) || !Files.exists(file)) {
+        if (!DilutableMetrics.affects(metric) || !Files.exists(file)) {
             return exact(metric);
         }
         RunFigures without = new RunFigures(Json.read(file, MetricsRecord.class), faults.faults());

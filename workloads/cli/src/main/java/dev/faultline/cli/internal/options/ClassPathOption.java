@@ -101,8 +101,8 @@ public final class ClassPathOption {
     /** The same, with variables for a Compose file that take precedence over the environment. */
     public SystemUnderTest system(String name, Map<String, String> variables) {
         Map<String, SystemUnderTest> known = namedSystems(); // loads the drivers that a file may need
-        return DescribedSystems.isFile(name)
-                ? DescribedSystems.of(Path.of(name), variables)
+        return UserDefinedSystems.isFile(name)
+                ? UserDefinedSystems.of(Path.of(name), variables)
                 : Words.lookUp("--system", "system", name, known);
     }
 

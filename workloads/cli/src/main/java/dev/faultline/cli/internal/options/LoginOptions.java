@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.options;
 
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.clients.Login;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.SecretFile;
@@ -124,9 +124,9 @@ public final class LoginOptions {
     /** The options that were given, for the command that repeats the run. */
     public List<String> words() {
         List<String> words = new ArrayList<>();
-        add(words, "--tls-ca", ca == null ? null : Places.fromTop(ca));
-        add(words, "--tls-cert", certificate == null ? null : Places.fromTop(certificate));
-        add(words, "--tls-key", key == null ? null : Places.fromTop(key));
+        add(words, "--tls-ca", ca == null ? null : PathFormat.fromTop(ca));
+        add(words, "--tls-cert", certificate == null ? null : PathFormat.fromTop(certificate));
+        add(words, "--tls-key", key == null ? null : PathFormat.fromTop(key));
         add(words, "--tls-name", name);
         add(words, "--user", user);
         add(words, "--password-from", fromTop(password));
@@ -136,7 +136,7 @@ public final class LoginOptions {
 
     private static @Nullable String fromTop(@Nullable String source) {
         return source != null && source.startsWith(FILE)
-                ? FILE + Places.fromTop(Path.of(source.substring(FILE.length())))
+                ? FILE + PathFormat.fromTop(Path.of(source.substring(FILE.length())))
                 : source;
     }
 

@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.options;
 
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.harness.option.Words;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,13 +23,13 @@ public final class ResultsOption {
     }
 
     private static Path defaultPath() {
-        return Places.fromHere(Path.of(System.getProperty("faultline.home", "."), "results"));
+        return PathFormat.fromHere(Path.of(System.getProperty("faultline.home", "."), "results"));
     }
 
     /** The command of a run, with {@code --results} unless the run is stored in the default directory. */
     public static String addedTo(String command, Path results) {
-        String directory = Places.fromTop(results);
-        return directory.equals(Places.fromTop(defaultPath()))
+        String directory = PathFormat.fromTop(results);
+        return directory.equals(PathFormat.fromTop(defaultPath()))
                 ? command
                 : command + " --results " + Words.inShell(directory);
     }

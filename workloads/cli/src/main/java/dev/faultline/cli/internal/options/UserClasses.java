@@ -59,7 +59,7 @@ record UserClasses(ClassLoader loader, Catalogue catalogue) {
     private static void registerDrivers(ClassLoader loader) {
         for (Driver driver : loadAll(Driver.class, loader)) {
             if (DriverManager.drivers().noneMatch(known -> known.getClass() == driver.getClass())) {
-                CarriedDriver.register(driver);
+                DriverShim.register(driver);
             }
         }
     }

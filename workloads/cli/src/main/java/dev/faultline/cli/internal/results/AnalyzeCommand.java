@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.results;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.client.Replicas;
@@ -118,7 +118,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
     /** Resolves symbolic links, which may later point to another run. */
     private static Path existing(Path path) {
         try {
-            return Places.fromHere(path.toRealPath());
+            return PathFormat.fromHere(path.toRealPath());
         } catch (IOException e) {
             throw new IllegalArgumentException("RUN: no run directory at " + path, e);
         }

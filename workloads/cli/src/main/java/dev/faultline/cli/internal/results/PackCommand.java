@@ -3,12 +3,12 @@ package dev.faultline.cli.internal.results;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.internal.capture.DataCapture;
-import dev.faultline.harness.run.judge.ReplayScript;
+import dev.faultline.harness.run.internal.verdict.analysis.ReplayScript;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -109,7 +109,7 @@ public final class PackCommand implements Callable<Integer> {
             }
         }
         list(test, named, Files.getLastModifiedTime(folder.test()));
-        String shown = Words.inShell(Places.fromHere(zip).toString());
+        String shown = Words.inShell(PathFormat.fromHere(zip).toString());
         console.line("zip:    " + shown);
         console.command(
                 test.isRepeatable()
@@ -220,7 +220,7 @@ public final class PackCommand implements Callable<Integer> {
     }
 
     private static String shown(Path path) {
-        String text = Places.fromHere(path).toString();
+        String text = PathFormat.fromHere(path).toString();
         return text.isEmpty() ? "." : Words.inShell(text);
     }
 }

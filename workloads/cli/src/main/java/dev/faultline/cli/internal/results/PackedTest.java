@@ -1,10 +1,10 @@
 package dev.faultline.cli.internal.results;
 
-import dev.faultline.cli.internal.options.DescribedSystems;
+import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.harness.internal.ShellWords;
 import dev.faultline.harness.option.Words;
-import dev.faultline.harness.run.internal.legacy.Behavior;
-import dev.faultline.harness.run.judge.ReplayScript;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
+import dev.faultline.harness.run.internal.verdict.analysis.ReplayScript;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -74,7 +74,7 @@ final class PackedTest {
     PackedTest(RunFolder run, TestRecord test, Optional<ComposeInputs> compose, List<Path> included) {
         this.test = test;
         // Reading an old replay.json adds the options that keep its history the same.
-        this.words = !Behavior.of(test).isRepeatedByItsCommand() && Files.exists(run.recipe())
+        this.words = !ReleaseBehavior.of(test).isRepeatedByItsCommand() && Files.exists(run.recipe())
                 ? ReplayRecord.read(run.recipe()).words()
                 : ShellWords.split("command", test.variables().inner(test.command()));
         this.checkout =
@@ -116,7 +116,7 @@ final class PackedTest {
         boolean system = option.equals("--system") && !words.contains("--namespace");
         List<String> names = LIST_OPTIONS.contains(option)
                         || LOGIN_OPTIONS.contains(option)
-                        || (system && DescribedSystems.isFile(value))
+                        || (system && UserDefinedSystems.isFile(value))
                 ? Words.list(value)
                 : FILE_OPTIONS.contains(option) ? List.of(value) : List.of();
         Path home = Path.of(System.getProperty("faultline.home", ".")).toAbsolutePath();

@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.results;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.option.Words;
@@ -81,13 +81,13 @@ public final class ReportCommand implements Callable<Integer> {
 
     static RunFolder existing(Path run) {
         try {
-            RunFolder folder = new RunFolder(Places.fromHere(run.toRealPath()));
+            RunFolder folder = new RunFolder(PathFormat.fromHere(run.toRealPath()));
             if (!Files.isRegularFile(folder.test())) {
                 throw new IllegalArgumentException("RUN: " + folder.path() + " contains no run: test.json is missing");
             }
             if (!Files.isRegularFile(folder.verdict())) {
                 throw new IllegalArgumentException("RUN: " + folder.path() + " has no verdict: ./faultline analyze "
-                        + Words.inShell(Places.fromTop(folder.path())) + " checks it and writes its report");
+                        + Words.inShell(PathFormat.fromTop(folder.path())) + " checks it and writes its report");
             }
             return folder;
         } catch (IOException e) {

@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.run;
 
+import dev.faultline.capacity.internal.CapacitySettings;
 import dev.faultline.capacity.internal.MembersDown;
-import dev.faultline.capacity.internal.Settings;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.cli.internal.options.UnusableOptions;
@@ -163,7 +163,7 @@ public final class CapacityCommand implements Callable<Integer> {
             options.set(Setting.CONCURRENCY, Integer.toString(Math.max(1, CLIENTS / group) * group));
         }
         Test test = options.resolve(seed);
-        Settings settings = settings(test, source);
+        CapacitySettings settings = settings(test, source);
         // The objectives apply to each step, and the run as a whole misses them on purpose.
         options.set(Setting.OBJECTIVES, null);
         Map<MembersDown, Test> tests = new LinkedHashMap<>();
@@ -189,7 +189,7 @@ public final class CapacityCommand implements Callable<Integer> {
         return new CapacityRuns(settings, source, kept, command(test), console).execute(tests);
     }
 
-    private Settings settings(Test test, ProviderSource source) {
+    private CapacitySettings settings(Test test, ProviderSource source) {
         if (cpus != null && !source.hasCapability(Capability.LOCAL_CONTAINERS)) {
             throw new IllegalArgumentException("--cpus: caps containers, so it needs the provider docker");
         }
@@ -198,8 +198,8 @@ public final class CapacityCommand implements Callable<Integer> {
                     "--max-rate: is required with --client, because the search overloads the service");
         }
         double max = Objects.requireNonNullElse(maxRate, (double) MAX_RATE);
-        return new Settings(
-                Settings.objectives(test.objectives()),
+        return new CapacitySettings(
+                CapacitySettings.objectives(test.objectives()),
                 Objects.requireNonNullElse(startRate, Math.min(START_RATE, max)),
                 max,
                 Amounts.duration("--step", step),

@@ -3,14 +3,14 @@ package dev.faultline.cli.internal.run;
 import dev.faultline.capacity.internal.CapacityDriver;
 import dev.faultline.capacity.internal.CapacityPage;
 import dev.faultline.capacity.internal.CapacityRecord;
+import dev.faultline.capacity.internal.CapacitySettings;
 import dev.faultline.capacity.internal.MembersDown;
-import dev.faultline.capacity.internal.Scenario;
-import dev.faultline.capacity.internal.Settings;
+import dev.faultline.capacity.internal.ScenarioResult;
 import dev.faultline.capacity.internal.StepText;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.console.Logging;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The runs of the command {@code capacity}. Each search has a cluster of its own, so that no data carries over. */
 final class CapacityRuns {
-    private final Settings settings;
+    private final CapacitySettings settings;
     private final ProviderSource source;
     private final Path results;
     private final String command;
     private final Console console;
     private volatile @Nullable Runner running;
 
-    CapacityRuns(Settings settings, ProviderSource source, Path results, String command, Console console) {
+    CapacityRuns(CapacitySettings settings, ProviderSource source, Path results, String command, Console console) {
         this.settings = settings;
         this.source = source;
         this.results = results;
@@ -52,10 +52,10 @@ final class CapacityRuns {
     int execute(Map<MembersDown, Test> tests) throws InterruptedException {
         Test first = tests.values().iterator().next();
         Provider provider = source.ready(first.system().image(first.options()), console);
-        return Interrupted.byCtrlC(console, this::stop, () -> {
-            List<Scenario> scenarios = new ArrayList<>();
+        return GracefulShutdown.byCtrlC(console, this::stop, () -> {
+            List<ScenarioResult> scenarios = new ArrayList<>();
             for (Map.Entry<MembersDown, Test> test : tests.entrySet()) {
-                if (scenarios.isEmpty() || !Interrupted.isEnding()) {
+                if (scenarios.isEmpty() || !GracefulShutdown.isEnding()) {
                     scenarios.add(search(test.getValue(), test.getKey(), provider));
                 }
             }
@@ -70,7 +70,7 @@ final class CapacityRuns {
         }
     }
 
-    private Scenario search(Test test, MembersDown down, Provider provider) throws InterruptedException {
+    private ScenarioResult search(Test test, MembersDown down, Provider provider) throws InterruptedException {
         console.line("");
         console.line("Search: " + down.title());
         TestExecutor executor = TestExecutor.in(results, test, provider, new WithoutBar(console), false);
@@ -87,13 +87,13 @@ final class CapacityRuns {
         runner.beforeLoad(() -> console.line(StepText.heading()));
         runner.driveWith(driver);
         running = runner;
-        if (Interrupted.isEnding()) {
+        if (GracefulShutdown.isEnding()) {
             runner.stop();
         }
         try {
             VerdictRecord verdict = executor.report(List.of(), unprinted -> {});
             String run = "../" + results.relativize(folder.path());
-            return new Scenario(down.title(), driver.result(), run, verdict.verdict(), verdict.sentence());
+            return new ScenarioResult(down.title(), driver.result(), run, verdict.verdict(), verdict.sentence());
         } catch (IllegalArgumentException e) {
             throw BugException.unlessBadInput(e);
         }
@@ -102,13 +102,14 @@ final class CapacityRuns {
     private int report(CapacityRecord record) {
         console.line("");
         console.line(record.verdict().toUpperCase(Locale.ROOT));
-        for (Scenario scenario : record.scenarios()) {
+        for (ScenarioResult scenario : record.scenarios()) {
             console.line("  " + String.join(System.lineSeparator() + "    ", record.summary(scenario)));
         }
         Path run = Path.of(record.scenarios().get(0).run());
         UncheckedIo.run("cannot write the page", () -> {
             String name = run.getName(1) + "-" + run.getFileName();
-            console.line("page:  " + Places.fromHere(CapacityPage.write(record, results.resolve("capacity"), name)));
+            console.line(
+                    "page:  " + PathFormat.fromHere(CapacityPage.write(record, results.resolve("capacity"), name)));
         });
         console.command("again: " + ResultsOption.addedTo(command, results));
         return ExitCode.of(record.verdict());

@@ -2,10 +2,10 @@ package dev.faultline.cli.internal.run;
 
 import dev.faultline.checkers.internal.OptionValues;
 import dev.faultline.ci.internal.KnownBugs;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.console.UsageErrors;
 import dev.faultline.cli.internal.options.ClassPathOption;
-import dev.faultline.cli.internal.options.DescribedSystems;
+import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.compose.internal.DeclaredTest;
 import dev.faultline.harness.option.Words;
@@ -38,7 +38,7 @@ record ChosenTest(Path file, DeclaredTest declared) {
      * working directory, if it has any.
      */
     static List<ChosenTest> select(List<String> words, ParseResult typed) throws IOException {
-        boolean hasFile = !words.isEmpty() && DescribedSystems.isFile(words.get(0));
+        boolean hasFile = !words.isEmpty() && UserDefinedSystems.isFile(words.get(0));
         List<ChosenTest> tests = allIn(Path.of(hasFile ? words.get(0) : ""));
         CommandSpec command = typed.commandSpec();
         if (tests.isEmpty() && hasFile) {
@@ -96,7 +96,7 @@ record ChosenTest(Path file, DeclaredTest declared) {
         secret.removeAll(declared.env().keySet());
         return new RecordedVariables(values, used.unset(), secret)
                 .around(Words.inShell(classPath.in(
-                        List.of(program, "run", Places.fromTop(file), name(), "--seed", Long.toString(seed)))));
+                        List.of(program, "run", PathFormat.fromTop(file), name(), "--seed", Long.toString(seed)))));
     }
 
     /**

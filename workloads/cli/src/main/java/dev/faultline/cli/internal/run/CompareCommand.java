@@ -1,8 +1,8 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Interrupted;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.GracefulShutdown;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.console.UsageErrors;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.cli.internal.options.UnusableOptions;
@@ -110,7 +110,7 @@ public final class CompareCommand implements Callable<Integer> {
                 comparison.add(contender, test.resolve(first), test.source().name()));
         console.line("Faultline compare · seed " + first.value() + " · " + tests.size() + " systems · "
                 + tests.size() * testCount + " runs");
-        return Interrupted.byCtrlC(console, () -> {}, () -> {
+        return GracefulShutdown.byCtrlC(console, () -> {}, () -> {
             int code = inTurn(tests, seeds, new IndependentRuns(kept, console), comparison);
             console.line("");
             comparison.lines().forEach(console::command);
@@ -232,7 +232,7 @@ public final class CompareCommand implements Callable<Integer> {
         List<String> words = spec.root().commandLine().getParseResult().originalArgs().stream()
                 .map(word -> withoutSecrets(word, tests))
                 .toList();
-        String command = Words.inShell(Places.program()) + " " + Words.inShell(words)
+        String command = Words.inShell(PathFormat.program()) + " " + Words.inShell(words)
                 + (options.seed == null ? " --seed " + first.value() : "");
         return tests.stream()
                 .map(test -> secrets(test).variables(command))
@@ -247,12 +247,12 @@ public final class CompareCommand implements Callable<Integer> {
         int worst = ExitCode.VALID;
         for (Seed seed : seeds) {
             for (Map.Entry<Contender, TestOptions> test : tests.entrySet()) {
-                if (Interrupted.isEnding()) {
+                if (GracefulShutdown.isEnding()) {
                     return ExitCode.worst(worst, ExitCode.UNKNOWN);
                 }
                 IndependentRuns.End end = runs.run(test.getValue(), seed);
                 if (end instanceof IndependentRuns.Judged checked) {
-                    comparison.judged(test.getKey(), seed.value(), checked.folder(), Interrupted.isEnding());
+                    comparison.judged(test.getKey(), seed.value(), checked.folder(), GracefulShutdown.isEnding());
                     String expected =
                             test.getValue().settings().find(Setting.EXPECT).orElse(null);
                     worst = ExitCode.worst(worst, ExitCode.of(checked.verdict().verdict(), expected));

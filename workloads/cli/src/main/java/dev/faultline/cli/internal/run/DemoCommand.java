@@ -40,7 +40,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     /** The simulated demonstrations, each of a correct cluster and a faulty variant. */
     @SuppressWarnings("ImmutableEnumChecker") // TestSettings is immutable.
-    private enum Shown {
+    private enum DemoSystem {
         SINGLE_LEADER(
                 "single-leader",
                 "The same cluster with a seeded bug: a deposed leader still answers reads.",
@@ -67,7 +67,7 @@ public final class DemoCommand implements Callable<Integer> {
         private final String right;
         private final String wrong;
 
-        Shown(String system, String mistake, String hidden, TestSettings settings, String right, String wrong) {
+        DemoSystem(String system, String mistake, String hidden, TestSettings settings, String right, String wrong) {
             this.system = system;
             this.mistake = mistake;
             this.hidden = hidden;
@@ -110,8 +110,8 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (system != null) {
-            Shown shown =
-                    Words.lookUp("--system", "system", system, Words.byName(List.of(Shown.values()), s -> s.system));
+            DemoSystem shown = Words.lookUp(
+                    "--system", "system", system, Words.byName(List.of(DemoSystem.values()), s -> s.system));
             if (provider != null && chosen().equals("docker")) {
                 throw new IllegalArgumentException(
                         "--provider: " + shown.system + " runs only in simulation here; use sim");
@@ -119,7 +119,7 @@ public final class DemoCommand implements Callable<Integer> {
             return inSimulation(shown);
         }
         boolean docker = provider == null ? engineAnswers() : chosen().equals("docker");
-        return docker ? inDocker() : inSimulation(Shown.SINGLE_LEADER);
+        return docker ? inDocker() : inSimulation(DemoSystem.SINGLE_LEADER);
     }
 
     private String chosen() {
@@ -147,7 +147,7 @@ public final class DemoCommand implements Callable<Integer> {
         return run.execute(run.options.seed());
     }
 
-    private int inSimulation(Shown shown) throws InterruptedException {
+    private int inSimulation(DemoSystem shown) throws InterruptedException {
         Seed first = seed == null ? Seed.fresh() : new Seed(seed);
         console.line("");
         console.line("A correct cluster:");
@@ -174,7 +174,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     /** @param expect the expected verdict, so that an intended violation exits with 0 */
-    private RunCommand simulated(Shown shown, String option, VerdictKind expect) {
+    private RunCommand simulated(DemoSystem shown, String option, VerdictKind expect) {
         RunCommand run = run(shown.settings
                 .with(Setting.TIME_LIMIT, Duration.ofSeconds(30))
                 .withText(Setting.OPTIONS, option)

@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.client.Workload;
@@ -172,7 +172,7 @@ public final class FaultsCommand implements Callable<Integer> {
                 .map(Planned.class::cast)
                 .map(fault -> new FaultShape(fault.ofKind(), fault.shape()))
                 .toList();
-        PairsOfFaults runs = new PairsOfFaults(
+        FaultPairRuns runs = new FaultPairRuns(
                 recordOf(once),
                 once.shape().nodes(),
                 shapes,
@@ -234,7 +234,7 @@ public final class FaultsCommand implements Callable<Integer> {
                 .provider(source)
                 .where(kubernetes.words())
                 .lacking(unsupported)
-                .calledAs(Places.program(), classPath.fromAnywhere());
+                .calledAs(PathFormat.program(), classPath.fromAnywhere());
         options.forEach(builder::option);
         if (rate != null) {
             builder.rate(rate);
@@ -251,7 +251,7 @@ public final class FaultsCommand implements Callable<Integer> {
                 RecordedHistory.read(folder.history()),
                 test.workload().reads(),
                 test.workload().answers());
-        return new ServingAgain(calls).after(record.faults(), metrics.recovery());
+        return new WriteRecoveryTimes(calls).after(record.faults(), metrics.recovery());
     }
 
     /**

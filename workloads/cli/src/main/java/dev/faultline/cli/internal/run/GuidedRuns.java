@@ -23,10 +23,11 @@ record GuidedRuns(TestOptions options, Path results, Console console, StopCondit
     List<Outcome> execute(Test test, Provider provider, int cores) throws InterruptedException {
         VerdictKind wanted = expected;
         SweepExecutor.Kept kept = outcome -> outcome.kind() != wanted && outcome.kind() != VerdictKind.UNKNOWN;
-        DraftedTests drafted = new DraftedTests(options, kinds -> Map.of(), results, kept);
+        GuidedTestFactory drafted = new GuidedTestFactory(options, kinds -> Map.of(), results, kept);
         GuidedSearch search = new GuidedSearch(test, until.runs(), test.latency() == null, false, drafted);
         SweepExecutor.Place here = Sweep.onThisMachine(provider, Clock.system(), cores, search);
-        List<Outcome> outcomes = new ManyRuns(here, results, console, until, expected, kept).execute(search.tests());
+        List<Outcome> outcomes =
+                new SimulationSweep(here, results, console, until, expected, kept).execute(search.tests());
         console.line(String.format(
                 Locale.ROOT, "the guided search observed %,d distinct behaviors of the" + " system", search.reached()));
         return outcomes;

@@ -3,13 +3,13 @@ package dev.faultline.cli.internal.run;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.ci.TestName;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.Aliases;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ConsistencyOption;
-import dev.faultline.cli.internal.options.DescribedSystems;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.cli.internal.options.UnusableOptions;
+import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.ProviderSource;
@@ -21,11 +21,11 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.hunt.internal.Continuation;
 import dev.faultline.hunt.internal.Findings;
 import dev.faultline.hunt.internal.Guarantees;
 import dev.faultline.hunt.internal.Hunt;
-import dev.faultline.hunt.internal.Scope;
+import dev.faultline.hunt.internal.HuntScope;
+import dev.faultline.hunt.internal.ResumedHunt;
 import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -197,7 +197,7 @@ public final class HuntCommand implements Callable<Integer> {
     Long seed;
 
     @Option(
-            names = Continuation.OPTION,
+            names = ResumedHunt.OPTION,
             paramLabel = "HUNT",
             description =
                     "Begins with the crash points that an earlier hunt with the same options has left untried: latest, none, or the"
@@ -294,16 +294,16 @@ public final class HuntCommand implements Callable<Integer> {
         Hunt.Limits limits = limits(simulated);
         Duration shrinking =
                 Amounts.duration("--shrink-time", shrinkTime != null ? shrinkTime : simulated ? "60s" : "5m");
-        StatedGuarantees stated = DescribedSystems.guarantees(system, source, env);
-        Scope scope = scope(resolved, source, stated);
+        StatedGuarantees stated = UserDefinedSystems.guarantees(system, source, env);
+        HuntScope scope = scope(resolved, source, stated);
         Findings findings = new Findings(known(stated));
         Seed chosen = seed == null ? Seed.fresh() : new Seed(seed);
-        HuntTests tests = new HuntTests(() -> commonOptions(source), source, results.writable());
+        HuntTestResolver tests = new HuntTestResolver(() -> commonOptions(source), source, results.writable());
         Test sample = scope.sample(tests, chosen); // rejects what all rounds would reject
-        String command = command(typed, named, resolved, chosen, Continuation.NONE);
+        String command = command(typed, named, resolved, chosen, ResumedHunt.NONE);
         String name = TestName.of(named == null ? List.of("hunt") : List.of("hunt", named.name()), typed, command);
         // A stated seed must mean the same hunt on every machine.
-        Continuation continuation = Continuation.read(
+        ResumedHunt continuation = ResumedHunt.read(
                 tests.results(), name, Objects.requireNonNullElse(continueAfter, seed == null ? "latest" : "none"));
         return new HuntSession(
                         scope,
@@ -339,9 +339,9 @@ public final class HuntCommand implements Callable<Integer> {
     }
 
     /** The command line takes precedence over the Compose file, and so does a variable of the shell. */
-    private Scope scope(SystemUnderTest resolved, ProviderSource source, StatedGuarantees stated) {
+    private HuntScope scope(SystemUnderTest resolved, ProviderSource source, StatedGuarantees stated) {
         Map<String, List<String>> variables = new TreeMap<>(stated.variables());
-        Set<String> names = DescribedSystems.variablesOf(resolved);
+        Set<String> names = UserDefinedSystems.variablesOf(resolved);
         for (String name : variables.keySet()) {
             if (!names.contains(name)) {
                 throw Words.unknown(
@@ -413,14 +413,14 @@ public final class HuntCommand implements Callable<Integer> {
             @Nullable ChosenTest named,
             SystemUnderTest resolved,
             Seed chosen,
-            Continuation continuation) {
-        List<String> words = new ArrayList<>(List.of(Places.program(), "hunt"));
+            ResumedHunt continuation) {
+        List<String> words = new ArrayList<>(List.of(PathFormat.program(), "hunt"));
         if (named != null) {
-            words.addAll(List.of(Places.fromTop(named.file()), named.name()));
+            words.addAll(List.of(PathFormat.fromTop(named.file()), named.name()));
         }
         if (typed.hasMatchedOption("--system")) {
-            words.addAll(
-                    List.of("--system", DescribedSystems.isFile(system) ? Places.fromTop(Path.of(system)) : system));
+            words.addAll(List.of(
+                    "--system", UserDefinedSystems.isFile(system) ? PathFormat.fromTop(Path.of(system)) : system));
         }
         List<String> special = List.of(
                 "--system",
@@ -430,7 +430,7 @@ public final class HuntCommand implements Callable<Integer> {
                 "--classpath",
                 "--junit",
                 "--summary",
-                Continuation.OPTION);
+                ResumedHunt.OPTION);
         for (OptionSpec option : typed.matchedOptionsSet()) {
             if (!special.contains(option.longestName())) {
                 if (option.arity().max() == 0) {
@@ -444,7 +444,7 @@ public final class HuntCommand implements Callable<Integer> {
         secrets.inCommand(typed.matchedOptionValue("--option", Map.<String, String>of()))
                 .forEach((name, value) -> words.addAll(List.of("--option", name + "=" + value)));
         if (continuation.after() != null) {
-            words.addAll(List.of(Continuation.OPTION, continuation.after()));
+            words.addAll(List.of(ResumedHunt.OPTION, continuation.after()));
         }
         words.addAll(List.of("--seed", Long.toString(chosen.value())));
         String command = Words.inShell(classPath.in(words));

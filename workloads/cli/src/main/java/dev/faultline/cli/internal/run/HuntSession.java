@@ -2,9 +2,9 @@ package dev.faultline.cli.internal.run;
 
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.console.Logging;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.cluster.Provider;
@@ -27,7 +27,6 @@ import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.hunt.internal.Continuation;
 import dev.faultline.hunt.internal.Coverage;
 import dev.faultline.hunt.internal.Findings;
 import dev.faultline.hunt.internal.Findings.Violation;
@@ -36,9 +35,10 @@ import dev.faultline.hunt.internal.HuntPage;
 import dev.faultline.hunt.internal.HuntRecord;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Shrunk;
+import dev.faultline.hunt.internal.HuntScope;
 import dev.faultline.hunt.internal.HuntText;
+import dev.faultline.hunt.internal.ResumedHunt;
 import dev.faultline.hunt.internal.RoundResult;
-import dev.faultline.hunt.internal.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,13 +55,13 @@ import org.jspecify.annotations.Nullable;
 final class HuntSession {
     private static final int RETRIES_MAX = 3;
 
-    /** A sweep that can blame no trial, as when its census fails, is run again as a whole if it took no longer than this. */
+    /** A crash-point search that can blame no trial, as when its census fails, is run again as a whole if it took no longer than this. */
     private static final int REPEATED_SWEEP_SECONDS_MAX = 180;
 
     private static final long NANOS_BETWEEN_WRITES = Duration.ofSeconds(5).toNanos();
 
-    private final Scope scope;
-    private final HuntTests tests;
+    private final HuntScope scope;
+    private final HuntTestResolver tests;
     private final ClassPathOption classPath;
     private final Console console;
     private final Coverage coverage;
@@ -72,7 +72,7 @@ final class HuntSession {
     private final Clock clock = Clock.system();
     private final Hunt hunt;
     private final Findings findings;
-    private final Continuation continuation;
+    private final ResumedHunt continuation;
     private final HuntPage page;
     /** The first simulated round in which the system may have stalled, and what shrinking has left of it. */
     private @Nullable RoundResult stalled;
@@ -85,14 +85,14 @@ final class HuntSession {
 
     /** @param command repeats the hunt */
     HuntSession(
-            Scope scope,
-            HuntTests tests,
+            HuntScope scope,
+            HuntTestResolver tests,
             ClassPathOption classPath,
             Seed seed,
             String command,
             Hunt.Limits limits,
             Findings findings,
-            Continuation continuation) {
+            ResumedHunt continuation) {
         this.findings = findings;
         this.scope = scope;
         this.tests = tests;
@@ -123,7 +123,7 @@ final class HuntSession {
         page.writeUnfinished(coverage.record(seed.value(), command, 0, null, List.of()));
         Provider provider = tests.source().ready(scope.system().image(sample.options()), console);
         Logging.to(page.log());
-        return Interrupted.byCtrlC(console, hunt::stop, () -> {
+        return GracefulShutdown.byCtrlC(console, hunt::stop, () -> {
             began = clock.nanos();
             writtenAt = began;
             hunt.run(provider, results);
@@ -135,7 +135,7 @@ final class HuntSession {
                 found.add(investigate(
                         example.getKey(), example.getValue(), provider, shrinkTime.dividedBy(examples.size())));
             }
-            if (found.isEmpty() && stalled != null && !shrinkTime.isZero() && !Interrupted.isEnding()) {
+            if (found.isEmpty() && stalled != null && !shrinkTime.isZero() && !GracefulShutdown.isEnding()) {
                 shrinkStall(stalled, shrinkTime);
             }
             HuntRecord record = record(found);
@@ -189,13 +189,13 @@ final class HuntSession {
         Shrunk shrunk = null;
         Predicate<VerdictRecord> same = verdict -> !Collections.disjoint(Symptoms.of(verdict), symptoms);
         try {
-            while (!recurred && retries < (swept ? 1 : RETRIES_MAX) && !Interrupted.isEnding()) {
+            while (!recurred && retries < (swept ? 1 : RETRIES_MAX) && !GracefulShutdown.isEnding()) {
                 retries++;
                 console.line("");
                 console.line("running round " + violation.round().number() + " again, attempt " + retries);
                 recurred = same.test(again(violation.test(), provider));
             }
-            if (recurred && !swept && !shrinkTime.isZero() && !Interrupted.isEnding()) {
+            if (recurred && !swept && !shrinkTime.isZero() && !GracefulShutdown.isEnding()) {
                 shrunk = shrink(violation, same, shrinkTime)
                         .filter(small -> same.test(Json.read(small.verdict(), VerdictRecord.class)))
                         .map(this::shrunk)
@@ -220,7 +220,7 @@ final class HuntSession {
     }
 
     private Optional<RunFolder> shrinkSimulated(RunFolder run, Duration time) throws InterruptedException {
-        ShrunkFailure failure = new ShrunkFailure(results, console, time);
+        SimulationShrinker failure = new SimulationShrinker(results, console, time);
         failure.of(run, classPath);
         return failure.smallest();
     }
@@ -244,8 +244,8 @@ final class HuntSession {
         if (violation.test().faults().isEmpty()) {
             return Optional.empty(); // In containers, shrinking removes only faults.
         }
-        ShrunkSchedule schedule =
-                new ShrunkSchedule(run, classPath, results, console, time).ofRound(same, violation.variables());
+        ScheduleShrinker schedule =
+                new ScheduleShrinker(run, classPath, results, console, time).ofRound(same, violation.variables());
         schedule.shrink();
         return schedule.smallest();
     }
@@ -309,8 +309,8 @@ final class HuntSession {
             console.command("shrunk: " + ResultsOption.addedTo(shrunk.command(), results));
         }
         if (!limits.realTime()) {
-            String run = Places.fromTop(shrunk == null ? folder(round).path() : Path.of(shrunk.run()));
-            console.command("trace:  " + Words.inShell(List.of(Places.program(), "replay", run, "--story")));
+            String run = PathFormat.fromTop(shrunk == null ? folder(round).path() : Path.of(shrunk.run()));
+            console.command("trace:  " + Words.inShell(List.of(PathFormat.program(), "replay", run, "--story")));
         }
     }
 
@@ -323,7 +323,7 @@ final class HuntSession {
                 && !neverRan
                 && limits.rounds() != Integer.MAX_VALUE
                 && ended < limits.rounds()
-                && !Interrupted.isEnding()) {
+                && !GracefulShutdown.isEnding()) {
             console.line("stopped after " + ended + " of " + limits.rounds() + " rounds, because the --budget of "
                     + Amounts.text(limits.budget()) + " was used up");
         }

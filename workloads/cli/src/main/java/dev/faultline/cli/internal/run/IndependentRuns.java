@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.run.Console;
@@ -62,7 +62,7 @@ final class IndependentRuns {
             Provider provider = providers.computeIfAbsent(
                     List.of(source.name(), options.hosts.words(), base.system().ownProvider(), image),
                     any -> source.ready(image, preparation));
-            if (Interrupted.isEnding()) {
+            if (GracefulShutdown.isEnding()) {
                 return new Crashed("interrupted before the run started");
             }
             // What the machine lacks is known for certain only now.

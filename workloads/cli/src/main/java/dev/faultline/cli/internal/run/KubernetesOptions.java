@@ -1,8 +1,8 @@
 package dev.faultline.cli.internal.run;
 
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
-import dev.faultline.cli.internal.options.DescribedSystems;
+import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
@@ -96,7 +96,7 @@ final class KubernetesOptions {
 
     private static String paths(String list) {
         return Words.list(list).stream()
-                .map(file -> Places.fromTop(Path.of(file)))
+                .map(file -> PathFormat.fromTop(Path.of(file)))
                 .collect(Collectors.joining(","));
     }
 
@@ -122,13 +122,13 @@ final class KubernetesOptions {
 
     /** Whether the name is a path to manifests that have their settings beside them. */
     private static boolean hasSettings(String name) {
-        return DescribedSystems.isFile(name) && SettingsDraft.existsFor(Path.of(name));
+        return UserDefinedSystems.isFile(name) && SettingsDraft.existsFor(Path.of(name));
     }
 
     private SystemUnderTest read(String name) {
         return new SystemRequest(
                         name,
-                        namespace.isEmpty() ? Places.fromTop(Path.of(name)) : name,
+                        namespace.isEmpty() ? PathFormat.fromTop(Path.of(name)) : name,
                         new ClusterChoice(
                                 nonEmpty(kubeconfig).map(Path::of),
                                 nonEmpty(context),

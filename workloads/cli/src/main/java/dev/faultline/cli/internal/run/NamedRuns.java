@@ -5,8 +5,8 @@ import dev.faultline.ci.internal.TestCase.Status;
 import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.ErrorReport;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Interrupted;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.GracefulShutdown;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -42,7 +42,7 @@ public final class NamedRuns {
             String name = TestName.ofOverridden(
                     test.name(), typed, run.options.resolve(run.options.seed()).command());
             Consumer<TestCase> report = cases.andThen(ended::add);
-            if (Interrupted.isEnding()) {
+            if (GracefulShutdown.isEnding()) {
                 report.accept(TestCase.of(name, Status.ERROR, "The command was stopped before this test."));
                 worst = ExitCode.worst(worst, ExitCode.UNKNOWN);
                 continue;
@@ -78,10 +78,11 @@ public final class NamedRuns {
         }
     }
 
-    private static RunResults results(ChosenTest test, String name, RunCommand run, Consumer<TestCase> cases) {
+    private static ResultPublisher results(ChosenTest test, String name, RunCommand run, Consumer<TestCase> cases) {
         SystemUnderTest system = run.options.resolve(run.options.seed()).system();
-        String program = run.embedded ? "faultline" : Places.program(); // A user's project has no launcher of its own.
-        return new RunResults(
+        String program =
+                run.embedded ? "faultline" : PathFormat.program(); // A user's project has no launcher of its own.
+        return new ResultPublisher(
                 name,
                 cases,
                 run.asJson,
@@ -99,7 +100,7 @@ public final class NamedRuns {
                     passed ? "ok" : "FAILED", test.headline().split(" ", 2)[0], test.name()));
             if (!passed) {
                 test.details().stream()
-                        .filter(line -> line.startsWith(RunResults.SYMPTOM))
+                        .filter(line -> line.startsWith(ResultPublisher.SYMPTOM))
                         .forEach(line -> console.line("          " + line));
             }
         }

@@ -1,10 +1,10 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.options.ClassPathOption;
-import dev.faultline.cli.internal.options.MachinesOption;
 import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.cli.internal.options.SparkMasterOption;
 import dev.faultline.cli.internal.run.NightlyTests.Entry;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
@@ -12,9 +12,9 @@ import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.internal.SingleTestHistory.Problem;
 import dev.faultline.harness.store.internal.TestHistory;
 import dev.faultline.harness.store.internal.TestResult;
-import dev.faultline.harness.store.internal.TestTrack.Problem;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Budget;
@@ -22,7 +22,7 @@ import dev.faultline.nightly.Night;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.nightly.Night.Tested;
 import dev.faultline.nightly.SimulatedPart;
-import dev.faultline.nightly.internal.NightFiles;
+import dev.faultline.nightly.internal.NightlyResultFiles;
 import dev.faultline.sim.SimulationProvider;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepExecutor;
@@ -122,7 +122,7 @@ public final class NightlyCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Mixin
-    MachinesOption machines = new MachinesOption();
+    SparkMasterOption machines = new SparkMasterOption();
 
     @Mixin
     ResultsOption results = new ResultsOption();
@@ -140,7 +140,7 @@ public final class NightlyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         if (!dryRun) {
-            NightFiles.removeReports(results.folder());
+            NightlyResultFiles.removeReports(results.folder());
         }
         Duration time = Amounts.positive("--budget", budget);
         boolean onlyNew = Words.lookUp("--fail-on", "mode", failOn, Map.of("any", false, "new", true));
@@ -185,13 +185,13 @@ public final class NightlyCommand implements Callable<Integer> {
                                 /* name= */ entry.listed().line().text(), entry.runs(), /* test= */ entry.name()))
                         .toList(),
                 unfinished);
-        NightFiles files = new NightFiles(
+        NightlyResultFiles files = new NightlyResultFiles(
                 kept,
                 soFar.apply(true),
                 entries.stream()
                         .collect(Collectors.toMap(
                                 Entry::name,
-                                entry -> new NightFiles.Subject(
+                                entry -> new NightlyResultFiles.Subject(
                                         entry.options().system(), entry.listed().knownBugs()))),
                 environment,
                 onlyNew);
@@ -207,7 +207,7 @@ public final class NightlyCommand implements Callable<Integer> {
                 SweepWorker.class,
                 Sweep.onThisMachine(new SimulationProvider(), clock, 1),
                 kept,
-                place -> Interrupted.byCtrlC(console, () -> stopping = true, () -> {
+                place -> GracefulShutdown.byCtrlC(console, () -> stopping = true, () -> {
                     if (machines.isGiven()) {
                         sideBySide(place, ordered, time, first, kept, store);
                     } else {
@@ -286,7 +286,7 @@ public final class NightlyCommand implements Callable<Integer> {
         }
     }
 
-    private void printResult(Night night, TestHistory history, NightFiles files) {
+    private void printResult(Night night, TestHistory history, NightlyResultFiles files) {
         List<Tested> failed = night.tests().stream().filter(Tested::failed).toList();
         failed.forEach(test -> printFailure(test, night, history, files));
         long notRun =
@@ -304,7 +304,7 @@ public final class NightlyCommand implements Callable<Integer> {
         console.line("summary: " + files.summary());
     }
 
-    private void printFailure(Tested test, Night night, TestHistory history, NightFiles files) {
+    private void printFailure(Tested test, Night night, TestHistory history, NightlyResultFiles files) {
         Night before = files.before();
         console.line("");
         console.line(night.since(before, test).orElseThrow().word() + " failure: " + test.test());
@@ -344,7 +344,7 @@ public final class NightlyCommand implements Callable<Integer> {
         return code;
     }
 
-    private static int code(Night night, NightFiles files, boolean onlyNew) {
+    private static int code(Night night, NightlyResultFiles files, boolean onlyNew) {
         Night before = files.before();
         if (night.tests().stream().allMatch(test -> test.runs().isEmpty())) {
             return ExitCode.UNKNOWN;

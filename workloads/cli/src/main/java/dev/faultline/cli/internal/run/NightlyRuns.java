@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.run;
 
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.run.IndependentRuns.Crashed;
 import dev.faultline.cli.internal.run.IndependentRuns.End;
 import dev.faultline.cli.internal.run.IndependentRuns.Judged;
@@ -69,7 +69,7 @@ final class NightlyRuns {
         var resolved = entry.options().resolve(seed);
         String command = named == null
                 ? resolved.command()
-                : named.command(Places.program(), seed.value(), resolved.system(), entry.options().classPath);
+                : named.command(PathFormat.program(), seed.value(), resolved.system(), entry.options().classPath);
         if (end instanceof Judged checked) {
             VerdictRecord verdict = checked.verdict();
             List<String> symptoms = entry.listed().knownBugs().symptoms(verdict);

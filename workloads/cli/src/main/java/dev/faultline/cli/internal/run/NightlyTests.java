@@ -4,7 +4,7 @@ import dev.faultline.ci.internal.KnownBugs;
 import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.UsageErrors;
 import dev.faultline.cli.internal.options.ClassPathOption;
-import dev.faultline.cli.internal.options.DescribedSystems;
+import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -103,7 +103,7 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
                     console.line("left out: " + line.text() + "  its system is not on the class path");
                     continue;
                 }
-                if (!line.variables().isEmpty() && !DescribedSystems.isFile(command.options.system)) {
+                if (!line.variables().isEmpty() && !UserDefinedSystems.isFile(command.options.system)) {
                     throw new IllegalArgumentException("variables are allowed only if --system is a Compose file");
                 }
                 command.options.unusedVariables().forEach(unused -> console.line("warning: " + where + unused));
@@ -200,7 +200,7 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
 
     /** A system whose driver is missing is not loaded. The rows of the other systems still run. */
     private boolean isLoaded(String system) {
-        return DescribedSystems.isFile(system) || classPath.namedSystems().containsKey(system);
+        return UserDefinedSystems.isFile(system) || classPath.namedSystems().containsKey(system);
     }
 
     /** The directory to which paths in the built-in matrix are relative. */
@@ -210,7 +210,7 @@ record NightlyTests(@Nullable Path matrix, @Nullable String bugs, ClassPathOptio
 
     /** Resolves the Compose file and the schedule, and returns whether they exist. */
     private static boolean findFiles(TestOptions options) {
-        if (DescribedSystems.isFile(options.system)) {
+        if (UserDefinedSystems.isFile(options.system)) {
             options.system = top().resolve(options.system).toString();
             if (!Files.exists(Path.of(options.system))) {
                 return false;

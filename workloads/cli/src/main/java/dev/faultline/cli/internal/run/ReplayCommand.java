@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.run.Console;
@@ -71,14 +71,14 @@ public final class ReplayCommand implements Callable<Integer> {
         ReplayRecord recorded = read.asked(classPath.in(read.words()));
         Test test = RecordedTest.of(file, recorded);
         Optional<RunFolder> folder = Optional.ofNullable(file.toAbsolutePath().getParent())
-                .map(path -> new RunFolder(Places.fromHere(path)))
+                .map(path -> new RunFolder(PathFormat.fromHere(path)))
                 .filter(around -> Files.isRegularFile(around.test()));
         Clock clock = Clock.system();
         Console console = new Console(System.out);
         console.line(Telling.headline(test, SimulationSource.NAME));
         boolean sameCode = recorded.ofThisVersion(test);
         if (!sameCode) {
-            console.line(OtherPrograms.describe(recorded, test));
+            console.line(DivergedReplay.describe(recorded, test));
         }
         Test exact = RecordedTest.withDecisions(test, recorded);
         try (Rerun again = Rerun.of(exact, clock)) {
@@ -88,7 +88,7 @@ public final class ReplayCommand implements Callable<Integer> {
             if (!difference.isEmpty()) {
                 difference.forEach(console::line);
                 if (!sameCode) {
-                    new OtherPrograms(recorded, folder, clock, console).tell(test, trace);
+                    new DivergedReplay(recorded, folder, clock, console).tell(test, trace);
                 } else if (!(test.system() instanceof ReferenceSystem)) {
                     console.line(
                             "The code seems unchanged. It may load other files that have changed, or depend on something that differs between"
@@ -111,10 +111,10 @@ public final class ReplayCommand implements Callable<Integer> {
             Path real = named.toRealPath();
             Path file = Files.isDirectory(real) ? new RunFolder(real).recipe() : real;
             if (!Files.isRegularFile(file)) {
-                throw new IllegalArgumentException("RUN: " + Places.fromHere(real)
+                throw new IllegalArgumentException("RUN: " + PathFormat.fromHere(real)
                         + " has no replay.json: only simulated runs with an invalid or unknown verdict have one");
             }
-            return Places.fromHere(file);
+            return PathFormat.fromHere(file);
         } catch (IOException e) {
             throw new IllegalArgumentException("RUN: no run directory at " + named, e);
         }

@@ -7,8 +7,8 @@ import dev.faultline.cli.internal.ci.Baseline;
 import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.options.MachinesOption;
 import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.cli.internal.options.SparkMasterOption;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
@@ -19,7 +19,7 @@ import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Telling;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.Setting;
-import dev.faultline.harness.run.live.LiveJudge;
+import dev.faultline.harness.run.live.OnlineChecker;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
@@ -82,7 +82,7 @@ public final class RunCommand implements Callable<Integer> {
     public TestOptions options = new TestOptions();
 
     @Mixin
-    RunsOptions runs = new RunsOptions();
+    RepetitionOptions runs = new RepetitionOptions();
 
     @Option(
             names = "--leave-running",
@@ -97,7 +97,7 @@ public final class RunCommand implements Callable<Integer> {
     boolean dryRun;
 
     @Mixin
-    MachinesOption machines = new MachinesOption();
+    SparkMasterOption machines = new SparkMasterOption();
 
     @Mixin
     ResultsOption results = new ResultsOption();
@@ -142,8 +142,8 @@ public final class RunCommand implements Callable<Integer> {
     /** Whether the test runs in the user's own JVM. */
     boolean embedded;
 
-    Function<Test, RunResults> reporting = test -> RunResults.NONE;
-    private RunResults reported = RunResults.NONE;
+    Function<Test, ResultPublisher> reporting = test -> ResultPublisher.NONE;
+    private ResultPublisher reported = ResultPublisher.NONE;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -161,7 +161,7 @@ public final class RunCommand implements Callable<Integer> {
                     .map(file -> "WARNING: This tests the built-in etcd, not " + file
                             + ". To test that file, add --system " + file + ", or give it x-faultline.tests.");
             warning.or(options::ignoredGuarantees).ifPresent(notes::add);
-            reporting = test -> new RunResults(
+            reporting = test -> new ResultPublisher(
                     TestName.of(List.of(), parsed, test.command()),
                     cases,
                     asJson,
@@ -240,7 +240,7 @@ public final class RunCommand implements Callable<Integer> {
         test.objectives().forEach(objective -> objective.warning().ifPresent(console::sentence));
         if ((dryRun || atOnce) && Boolean.TRUE.equals(test.stopOnViolation())) {
             // Runs that print their steps say this themselves.
-            LiveJudge.whyNot(test.workload(), test.options()).ifPresent(console::line);
+            OnlineChecker.whyNot(test.workload(), test.options()).ifPresent(console::line);
         }
         if (dryRun) {
             console.line(Telling.headline(test, source.name()));
@@ -292,7 +292,8 @@ public final class RunCommand implements Callable<Integer> {
                 SweepWorker.class,
                 here,
                 kept,
-                place -> new ManyRuns(place, kept, console, until, expected, outcome -> outcome.kind() != expected)
+                place -> new SimulationSweep(
+                                place, kept, console, until, expected, outcome -> outcome.kind() != expected)
                         .execute(tests(test.seed(), kinds -> Map.of())));
         return summarize(test, outcomes, console);
     }
@@ -307,12 +308,12 @@ public final class RunCommand implements Callable<Integer> {
         Iterator<Test> tests = tests(test.seed(), source::lacking);
         RunWatch watch = RunWatch.NOBODY;
         if (runs.isGuided()) {
-            DraftedTests drafted = new DraftedTests(options, source::lacking, kept, outcome -> true);
+            GuidedTestFactory drafted = new GuidedTestFactory(options, source::lacking, kept, outcome -> true);
             GuidedSearch search = new GuidedSearch(first, runs.runsMax(), false, true, drafted);
             tests = search.tests();
             watch = search;
         }
-        List<Outcome> outcomes = new RunsInTurn(
+        List<Outcome> outcomes = new SequentialRuns(
                         provider,
                         source.name(),
                         kept,
@@ -323,7 +324,7 @@ public final class RunCommand implements Callable<Integer> {
                 .execute(tests, codeOfOthers, run -> (embedded ? run.embedded() : run).repeatedBy(reported.again()));
         if (runs.areMany()) {
             console.line("");
-            RunsInTurn.lines(outcomes).forEach(console::line);
+            SequentialRuns.lines(outcomes).forEach(console::line);
         }
         return summarize(test, outcomes, console);
     }

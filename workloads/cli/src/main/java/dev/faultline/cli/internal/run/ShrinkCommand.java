@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.option.Amounts;
@@ -72,8 +72,8 @@ public final class ShrinkCommand implements Callable<Integer> {
                 Json.read(folder.test(), TestRecord.class).provider().equals(SimulationSource.NAME);
         Duration budget = Amounts.positive("--time-limit", timeLimit != null ? timeLimit : simulated ? "60s" : "30m");
         boolean shrunk = simulated
-                ? new ShrunkFailure(results.writable(), console, budget).of(folder, classPath)
-                : new ShrunkSchedule(folder, classPath, results.writable(), console, budget).shrink();
+                ? new SimulationShrinker(results.writable(), console, budget).of(folder, classPath)
+                : new ScheduleShrinker(folder, classPath, results.writable(), console, budget).shrink();
         return shrunk ? ExitCode.VALID : ExitCode.INVALID;
     }
 
@@ -81,7 +81,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     private static Path existing(Path path) {
         try {
             Path real = path.toRealPath();
-            return Places.fromHere(Files.isDirectory(real) ? real : real.resolveSibling(""));
+            return PathFormat.fromHere(Files.isDirectory(real) ? real : real.resolveSibling(""));
         } catch (IOException e) {
             throw new IllegalArgumentException("RUN: no run directory at " + path, e);
         }

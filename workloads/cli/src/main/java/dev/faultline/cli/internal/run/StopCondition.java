@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.run;
 
-import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.sweep.Outcome;
 import java.time.Duration;
@@ -29,7 +29,7 @@ record StopCondition(int runs, @Nullable Duration time, int failures, Predicate<
     Optional<String> shortfall(List<Outcome> outcomes, boolean repeats) {
         long failed = outcomes.stream().filter(failure).count();
         int done = outcomes.size();
-        if (failed >= failures || Interrupted.isEnding()) {
+        if (failed >= failures || GracefulShutdown.isEnding()) {
             return Optional.empty();
         }
         String stopped = "stopped after " + done + (isOpen() || done >= runs ? "" : " of " + runs)
@@ -53,7 +53,7 @@ record StopCondition(int runs, @Nullable Duration time, int failures, Predicate<
 
     /** Whether the series is limited by time or failures rather than by a number of runs. */
     boolean isOpen() {
-        return runs == RunsOptions.RUNS_MAX && (time != null || waitsForFailures());
+        return runs == RepetitionOptions.RUNS_MAX && (time != null || waitsForFailures());
     }
 
     private boolean waitsForFailures() {

@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.run;
 
-import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.console.Logging;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.NamedTest;
@@ -21,6 +21,6 @@ public final class SweepWorker extends ParcelWorker {
 
     @Override
     protected boolean isEnding() {
-        return Interrupted.isEnding();
+        return GracefulShutdown.isEnding();
     }
 }

@@ -1,10 +1,10 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.checkers.internal.OptionValues;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ConsistencyOption;
-import dev.faultline.cli.internal.options.DescribedSystems;
+import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.cli.internal.url.UrlSystem;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.client.Workload;
@@ -176,7 +176,7 @@ public final class TestOptions {
 
     /** One sentence for each of the {@link #variables} that has no effect. */
     List<String> unusedVariables() {
-        Set<String> used = source() instanceof KubernetesSource ? Set.of() : DescribedSystems.variablesOf(system());
+        Set<String> used = source() instanceof KubernetesSource ? Set.of() : UserDefinedSystems.variablesOf(system());
         return variables.keySet().stream()
                 .filter(name -> !used.contains(name))
                 .map(name -> "no Compose file of this test uses the variable " + name + "."
@@ -186,7 +186,7 @@ public final class TestOptions {
 
     /** Says that only a hunt reads the file's guarantees, if they state something that this test leaves open. */
     Optional<String> ignoredGuarantees() {
-        StatedGuarantees stated = DescribedSystems.guarantees(system, source(), variables);
+        StatedGuarantees stated = UserDefinedSystems.guarantees(system, source(), variables);
         boolean ignored = (!stated.faults().isEmpty()
                         && !settings().has(Setting.FAULTS)
                         && !settings().has(Setting.SCHEDULE))
@@ -287,8 +287,8 @@ public final class TestOptions {
                 .provider(source)
                 .where(where)
                 .lacking(unsupported)
-                .calledAs(Places.program(), classPath.fromAnywhere())
-                .settings(all, Places::fromTop)
+                .calledAs(PathFormat.program(), classPath.fromAnywhere())
+                .settings(all, PathFormat::fromTop)
                 .build(chosen);
     }
 

@@ -5,8 +5,8 @@ import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.compose.ObservedSection;
 import dev.faultline.compose.Section;
-import dev.faultline.compose.internal.init.Observer;
-import dev.faultline.compose.internal.init.OpenPath;
+import dev.faultline.compose.internal.init.StackObserver;
+import dev.faultline.compose.internal.init.UnresolvedProbePath;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -130,7 +130,7 @@ public final class InitCommand implements Callable<Integer> {
             return check();
         }
         String added = write();
-        if (added.contains("# Guess:") || added.contains(OpenPath.PLACEHOLDER)) {
+        if (added.contains("# Guess:") || added.contains(UnresolvedProbePath.PLACEHOLDER)) {
             System.out.println("recommended: ./faultline init --observe " + file
                     + " starts the services, and replaces these guesses with what it sees");
         }
@@ -149,10 +149,10 @@ public final class InitCommand implements Callable<Integer> {
 
     /** @param tried whether the client of the section has succeeded on the running stack */
     private int next(String added, boolean tried) throws IOException {
-        if (UNFINISHED.matcher(added.replace(OpenPath.TO_DO, "")).find()) {
+        if (UNFINISHED.matcher(added.replace(UnresolvedProbePath.TO_DO, "")).find()) {
             System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file
                     + ", then run ./faultline init --check " + file);
-        } else if (added.contains(OpenPath.TO_DO)) {
+        } else if (added.contains(UnresolvedProbePath.TO_DO)) {
             // A guessed path could be a static page, which would pass every test.
             System.out.println("next: ./faultline init --check " + file
                     + " to fill in {path}, which the tests need; if it passes, " + run());
@@ -170,7 +170,7 @@ public final class InitCommand implements Callable<Integer> {
     private int observe() throws IOException, InterruptedException {
         ObservedSection section = new ObservedSection(file, System.getenv(), paths);
         List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
-        Observer observer = section.observer();
+        StackObserver observer = section.observer();
         int code = new StackCheck(classPath, section.trial(), services).observe(observer);
         if (code != ExitCode.VALID) {
             return code;
@@ -206,15 +206,15 @@ public final class InitCommand implements Callable<Integer> {
             write();
         }
         List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
-        if (OpenPath.isIn(file)) {
-            PathSearch search = new PathSearch(file);
+        if (UnresolvedProbePath.isIn(file)) {
+            ProbePathSearch search = new ProbePathSearch(file);
             int code = new StackCheck(classPath, search.system("/"), services).find(search);
             if (code != ExitCode.VALID) {
                 return code;
             }
         }
         SystemUnderTest system = classPath.system(file.toAbsolutePath().toString());
-        int code = new StackCheck(classPath, system, services).execute(new PathSearch(file));
+        int code = new StackCheck(classPath, system, services).execute(new ProbePathSearch(file));
         if (code == ExitCode.VALID) {
             System.out.println("next: " + run());
         }
@@ -248,8 +248,8 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private static int project(Path folder) throws IOException {
-        JavaProject.writeTo(folder).forEach(System.out::println);
-        System.out.println("next: " + JavaProject.nextStep(folder));
+        MavenProjectGenerator.writeTo(folder).forEach(System.out::println);
+        System.out.println("next: " + MavenProjectGenerator.nextStep(folder));
         return ExitCode.VALID;
     }
 }

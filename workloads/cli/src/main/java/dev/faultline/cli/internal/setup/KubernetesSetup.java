@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.setup;
 
-import dev.faultline.docker.internal.StepsProgress;
+import dev.faultline.docker.internal.ProvisioningProgress;
 import dev.faultline.harness.run.Console;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import dev.faultline.nodeimage.provision.Progress;
@@ -71,7 +71,7 @@ final class KubernetesSetup {
 
     void apply(Console console) {
         Provisioner provisioner = Provisioner.ofThisMachine();
-        Progress progress = new StepsProgress(console);
+        Progress progress = new ProvisioningProgress(console);
         if (repository != null) {
             provisioner.pushKubernetesTools(repository, progress);
         }

@@ -4,10 +4,10 @@ import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.Aliases;
 import dev.faultline.cli.internal.options.ClassPathOption;
-import dev.faultline.cli.internal.options.DescribedSystems;
+import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.clients.ClientScheme;
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.internal.Wrapping;
+import dev.faultline.harness.internal.LineWrapping;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
@@ -99,7 +99,7 @@ public final class ListCommand implements Callable<Integer> {
     }
 
     private static void print(String lead, String text, int indent) {
-        Wrapping.lines(lead, text, indent, COLUMNS).forEach(System.out::println);
+        LineWrapping.lines(lead, text, indent, COLUMNS).forEach(System.out::println);
     }
 
     private static void overview(List<Entry> entries) {
@@ -115,7 +115,7 @@ public final class ListCommand implements Callable<Integer> {
         List<Entry> entries = new ArrayList<>();
         Map<String, SystemUnderTest> systems = new LinkedHashMap<>(classPath.systems());
         names.stream()
-                .filter(name -> DescribedSystems.isFile(name)
+                .filter(name -> UserDefinedSystems.isFile(name)
                         || classPath.namedSystems().containsKey(name))
                 .forEach(file -> systems.put(file, classPath.system(file)));
         systems.forEach((name, system) -> {

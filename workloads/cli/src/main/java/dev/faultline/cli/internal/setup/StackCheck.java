@@ -1,9 +1,9 @@
 package dev.faultline.cli.internal.setup;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Interrupted;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.options.ClassPathOption;
-import dev.faultline.compose.internal.init.Observer;
+import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderException;
@@ -73,7 +73,7 @@ final class StackCheck {
     }
 
     /** Returns 0 if everything answered, and 1 otherwise. If the path of a probe fails, it lists those that answer. */
-    int execute(PathSearch paths) throws InterruptedException {
+    int execute(ProbePathSearch paths) throws InterruptedException {
         return execute(
                 true,
                 (cluster, report) -> {
@@ -85,7 +85,7 @@ final class StackCheck {
     }
 
     /** Reports on the services only if they do not start, and returns 0 if a path was found. */
-    int find(PathSearch paths) throws InterruptedException {
+    int find(ProbePathSearch paths) throws InterruptedException {
         return execute(true, (cluster, report) -> paths.search(test.system(), cluster), (report, folder) -> {
             if (!report.passed()) {
                 return print(report, folder);
@@ -96,7 +96,7 @@ final class StackCheck {
     }
 
     /** Hands the stack to the observer without any load, as often as it asks. It reports on the services only if they do not start. */
-    int observe(Observer observer) throws InterruptedException {
+    int observe(StackObserver observer) throws InterruptedException {
         int code;
         do {
             code = observeOnce(observer);
@@ -104,13 +104,13 @@ final class StackCheck {
         return code;
     }
 
-    private int observeOnce(Observer observer) throws InterruptedException {
+    private int observeOnce(StackObserver observer) throws InterruptedException {
         return execute(
                 false,
                 (cluster, report) -> observer.observe(
                         new Field(cluster, test.system(), test.options(), Clock.system()),
                         console::note,
-                        Interrupted::isEnding),
+                        GracefulShutdown::isEnding),
                 (report, folder) -> report.passed() ? ExitCode.VALID : print(report, folder));
     }
 
@@ -138,7 +138,7 @@ final class StackCheck {
                 });
             }
             runner.beforeTearDown(cluster -> {
-                if (Interrupted.isEnding()) {
+                if (GracefulShutdown.isEnding()) {
                     return;
                 }
                 if (!started.get()) {
@@ -148,9 +148,9 @@ final class StackCheck {
                     whileUp.accept(cluster, report);
                 }
             });
-            return Interrupted.awaited(runner::stop, () -> {
+            return GracefulShutdown.awaited(runner::stop, () -> {
                 run(runner, report);
-                return Interrupted.isEnding() ? ExitCode.UNKNOWN : conclusion.applyAsInt(report, folder);
+                return GracefulShutdown.isEnding() ? ExitCode.UNKNOWN : conclusion.applyAsInt(report, folder);
             });
         }
     }
@@ -159,7 +159,7 @@ final class StackCheck {
         try {
             runner.run();
         } catch (RuntimeException e) {
-            if (Interrupted.isEnding()) {
+            if (GracefulShutdown.isEnding()) {
                 return; // The temporary directory is removed at the same time, so the run cannot store its files.
             }
             if (!report.isInspected()) {

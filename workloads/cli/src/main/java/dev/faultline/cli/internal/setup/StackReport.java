@@ -11,7 +11,7 @@ import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.docker.Neighbour;
 import dev.faultline.harness.image.Check;
 import dev.faultline.harness.internal.LogText;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.store.internal.ServiceNames;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.NodeLogs;
@@ -178,7 +178,7 @@ final class StackReport {
     /** Each entry node must have answered some operation, and each kind of operation must have been answered somewhere. */
     void add(Workload<?> workload, History history) {
         Predicate<Operation> served =
-                operation -> Reply.to(operation, workload.answers()).serves();
+                operation -> ReplyCategory.to(operation, workload.answers()).serves();
         List<Operation> operations = history.operations();
         for (String node : topology.entryAmong(nodes)) {
             List<Operation> sent = operations.stream()

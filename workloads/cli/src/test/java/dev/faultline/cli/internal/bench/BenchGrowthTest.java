@@ -63,7 +63,7 @@ class BenchGrowthTest {
 
     @Test
     void a_verdict_other_than_the_constructed_one_fails_the_benchmark() throws Exception {
-        GrowthScript neverBroken = round -> round.call("generate", null, round.number());
+        ScalableHistory neverBroken = round -> round.call("generate", null, round.number());
         for (Damage damage : Damage.values()) {
             List<GrowthCase> cases = List.of(new GrowthCase("unique-ids", "", neverBroken::emit, damage));
             assertThat(new BenchGrowth(100, Duration.ofMinutes(1), new ArrayList<>()).run(cases))

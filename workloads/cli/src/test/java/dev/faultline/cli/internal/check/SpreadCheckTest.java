@@ -217,7 +217,7 @@ class SpreadCheckTest {
         command.err = new PrintStream(err, true, StandardCharsets.UTF_8);
         command.files = List.of(files);
         int code = spread
-                ? new CheckElsewhere(command, command.fileCheck(), null).judge(command.files, new MachinesHere())
+                ? new DistributedCheck(command, command.fileCheck(), null).judge(command.files, new MachinesHere())
                 : command.call();
         return new Told(
                 code,

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Terminal;
 import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.internal.SingleTestHistory;
 import dev.faultline.harness.store.internal.TestHistory;
-import dev.faultline.harness.store.internal.TestTrack;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.nightly.Night;
 import java.io.IOException;
@@ -197,7 +197,7 @@ class NightlyHistoryTest {
         assertThat(night(1, folder, 1, List.of(test))).isOne();
         assertThat(TestHistory.read(folder).tracks()).singleElement().satisfies(track -> {
             assertThat(track.tally()).isEqualTo("failed 2 of 2");
-            assertThat(track.problems().map(TestTrack.Problem::symptom))
+            assertThat(track.problems().map(SingleTestHistory.Problem::symptom))
                     .containsExactly("INVALID objectives: p50<1us, objectives: p99<1us");
         });
     }

@@ -64,10 +64,10 @@ class ShortfallTest {
     @Test
     void a_budget_that_outlasts_the_largest_number_of_runs_is_explained() {
         Outcome valid = new Outcome(1, "valid", "", List.of(), 1, 0, false, "", 1, null);
-        StopCondition until =
-                new StopCondition(RunsOptions.RUNS_MAX, Duration.ofHours(8), StopCondition.NEVER, outcome -> false);
+        StopCondition until = new StopCondition(
+                RepetitionOptions.RUNS_MAX, Duration.ofHours(8), StopCondition.NEVER, outcome -> false);
 
-        assertThat(until.shortfall(Collections.nCopies(RunsOptions.RUNS_MAX, valid), false))
+        assertThat(until.shortfall(Collections.nCopies(RepetitionOptions.RUNS_MAX, valid), false))
                 .contains("stopped after 10000 runs, because --test-count allows no more");
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Terminal;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Places;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -93,9 +93,10 @@ class TestOptionsTest {
 
     @Test
     void a_schedule_below_the_top_of_the_project_is_named_from_there() {
-        assertThat(Places.fromTop(Path.of(System.getProperty("faultline.home", "."), "results", "it's", "s.json")))
+        assertThat(PathFormat.fromTop(Path.of(System.getProperty("faultline.home", "."), "results", "it's", "s.json")))
                 .isEqualTo("results/it's/s.json");
-        assertThat(Places.fromTop(Path.of(System.getProperty("faultline.home", "."), "results/latest/schedule.json")))
+        assertThat(PathFormat.fromTop(
+                        Path.of(System.getProperty("faultline.home", "."), "results/latest/schedule.json")))
                 .isEqualTo("results/latest/schedule.json");
     }
 

@@ -29,7 +29,7 @@ record CaddySite(String host, int port, boolean secure, boolean isPublic) {
     private static final Pattern END = Pattern.compile("(?m)^(?:}|import .*)");
 
     /** Of the sites that forward requests, the first one without TLS, or else the first. */
-    static Optional<CaddySite> of(Clues caddy) {
+    static Optional<CaddySite> of(ServiceClues caddy) {
         Map<String, String> variables = Environment.variables(caddy.service().at());
         return caddy.files().stream()
                 .filter(file -> String.valueOf(file.getFileName()).contains("Caddyfile"))
@@ -38,7 +38,7 @@ record CaddySite(String host, int port, boolean secure, boolean isPublic) {
                                 use.group(1), Objects.requireNonNullElse(use.group(2), "$unknown")))))
                 .flatMap(END::splitAsStream)
                 .map(block -> String.join("\n", ConfigFiles.lines(block).toList()))
-                .filter(block -> Patterns.has("reverse_proxy|php_fastcgi", block))
+                .filter(block -> RegexSearch.has("reverse_proxy|php_fastcgi", block))
                 .flatMap(block -> Stream.of(ADDRESS.matcher(block))
                         .filter(Matcher::lookingAt)
                         .map(address -> of(address, block)))
@@ -52,7 +52,7 @@ record CaddySite(String host, int port, boolean secure, boolean isPublic) {
                 : !"80".equals(address.group(3))
                         && (!host.isEmpty() || "443".equals(address.group(3)) || block.contains("\ntls "));
         int port = address.group(3) != null ? Integer.parseInt(address.group(3)) : secure ? 443 : 80;
-        boolean own = block.contains("\ntls ") && !Patterns.has("\ntls \\S*[@{]", block);
+        boolean own = block.contains("\ntls ") && !RegexSearch.has("\ntls \\S*[@{]", block);
         boolean local = host.matches("(?:.*\\.)?(?:localhost|local|internal)|[\\d.]*");
         return new CaddySite(host.replace("*", "www"), port, secure, secure && !own && !local);
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Writes the setting {@code client}, with its login and options. */
-record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
+record ClientDraft(TopologyGuess guess, Credentials credentials, YamlLines lines) {
     private static final String PROGRAM = "[./my-client, \"{host}\", \"{port}\"]";
     private static final String SERVER = "://{host}:{port}";
     private static final Pattern ONLY_HTTP =
@@ -54,14 +54,14 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         }
         explainProbe();
         askToLiftLimits();
-        Optional<Probe> probe = Probe.of(guess);
+        Optional<ProbePath> probe = ProbePath.of(guess);
         List<String> behind = guess.served().reach().stream()
                 .skip(1)
                 .filter(tier -> !tier.isRegistry() && !tier.isBalancer())
                 .map(Tier::name)
                 .toList();
         if (probe.isEmpty()) {
-            lines.warn(OpenPath.TO_DO);
+            lines.warn(UnresolvedProbePath.TO_DO);
         } else if (!behind.isEmpty()) {
             lines.comment(
                     "Guess: this path may answer without the stored data. If it does, the probe misses outages of "
@@ -70,11 +70,11 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
             lines.comment(
                     "Guess: a node may answer this path alone. If it does, the probe misses the loss of a quorum.");
         }
-        String path = probe.map(Probe::path).orElse(OpenPath.PLACEHOLDER);
+        String path = probe.map(ProbePath::path).orElse(UnresolvedProbePath.PLACEHOLDER);
         lines.guessed(
                 "client",
                 setting(isSecure(), site.map(CaddySite::host).orElse(""), path),
-                probe.map(Probe::evidence).orElse("")
+                probe.map(ProbePath::evidence).orElse("")
                         + (guess.entry().isBalancer() ? ", and the balancer does not answer it itself" : "")
                         + ". Prefer a path that uses the database.");
     }
@@ -151,10 +151,10 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     }
 
     private boolean isSecure() {
-        Clues entry = guess.entry().first();
+        ServiceClues entry = guess.entry().first();
         int port = entryPort().orElse(0);
         return PortGuess.isHttps(port)
-                || Routes.isSecure(entry, port)
+                || BalancerRoutes.isSecure(entry, port)
                 || entry.matches(Pattern.compile("(?m)^health .*https://(?:localhost|127.0.0.1):" + port + "\\b"))
                 || TlsDraft.isRequiredBy(
                         guess.entry().forwardsTcp() ? guess.served().first() : entry);
@@ -169,7 +169,7 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
         Tier entry = guess.entry();
         boolean httpPort = entryPort().filter(PortGuess::isHttp).isPresent();
         boolean hasTiers = entry.product.isPresent()
-                || Product.isOwnProgram(entry.first())
+                || KnownProduct.isOwnProgram(entry.first())
                 || entry.reach().stream().anyMatch(Tier::isStore);
         return !entry.first().matches(GRPC)
                 && (httpPort || entry.isGateway() || (entry.forwardsTcp() ? serversSpeakHttp() : hasTiers));
@@ -178,7 +178,7 @@ record ClientDraft(Guess guess, Credentials credentials, Lines lines) {
     /** A TCP proxy passes on whatever its servers speak. */
     private boolean serversSpeakHttp() {
         return guess.port(guess.served()).filter(PortGuess::isHttp).isPresent()
-                || Probe.of(guess).isPresent();
+                || ProbePath.of(guess).isPresent();
     }
 
     private Optional<Integer> entryPort() {

@@ -154,7 +154,7 @@ final class ConfigFiles {
                 "\n", lines(text).filter(line -> !PROGRAM.matcher(line).find()).toList());
         for (Path script : scripts) {
             String name = Pattern.quote(String.valueOf(script.getFileName()));
-            if (!files.contains(script) && Patterns.has("(?<![\\w.-])" + name + "\\b", code)) {
+            if (!files.contains(script) && RegexSearch.has("(?<![\\w.-])" + name + "\\b", code)) {
                 files.add(script);
                 addExecuted(scripts, read(script), files);
             }

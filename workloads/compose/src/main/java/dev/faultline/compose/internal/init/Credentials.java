@@ -1,7 +1,7 @@
 package dev.faultline.compose.internal.init;
 
 import dev.faultline.compose.internal.Environment;
-import dev.faultline.compose.internal.Program;
+import dev.faultline.compose.internal.ProcessSettings;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import java.net.URLEncoder;
@@ -46,10 +46,10 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
     private static final Pattern NO_LOGIN = Pattern.compile("(?i)ALLOW_EMPTY|AUTH_METHOD=trust");
 
     /** @param source the text of the file that gets the section; a value from another file must not be copied to it */
-    static Credentials of(Guess guess, Setting written, String source) {
+    static Credentials of(TopologyGuess guess, Setting written, String source) {
         Tier tier = guess.served();
         Tier entry = guess.login();
-        List<Clues> steps = tier.words("database-variables").isEmpty() ? List.of() : guess.setupSteps();
+        List<ServiceClues> steps = tier.words("database-variables").isEmpty() ? List.of() : guess.setupSteps();
         String client = tier.setting("client").orElse("");
         return Stream.of(List.of(tier.primary()), tier.members, entry.members, steps)
                 .flatMap(List::stream)
@@ -63,9 +63,9 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
         Setting found = written.need("services").need(service.name());
         Map<String, String> inline = new HashMap<>(found.get("build")
                 .filter(Setting::hasEntries)
-                .flatMap(build -> build.get("args", Program::pairs))
+                .flatMap(build -> build.get("args", ProcessSettings::pairs))
                 .orElse(Map.of()));
-        inline.putAll(found.get("environment", Program::pairs).orElse(Map.of()));
+        inline.putAll(found.get("environment", ProcessSettings::pairs).orElse(Map.of()));
         inline.values().removeIf(value -> value.isEmpty() || !source.contains(value));
         List<String> words = found.get("command", Setting::texts).orElse(List.of());
         int option = words.indexOf("--requirepass");
@@ -77,7 +77,7 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
                         .map(match -> OF_REDIS.matcher(match.group()).replaceFirst("$1$2$3"));
         // With two dollar signs, the container's shell fills in one of its own variables.
         required.filter(value -> !value.startsWith("$$")).ifPresent(value -> inline.put("REDIS_PASSWORD", value));
-        found.get("environment", Program::pairs).orElse(Map.of()).values().stream()
+        found.get("environment", ProcessSettings::pairs).orElse(Map.of()).values().stream()
                 .flatMap(value -> tier.patterns("password-from")
                         .flatMap(from -> from.matcher(value).results()))
                 .map(match -> match.group(1))
@@ -165,7 +165,7 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
     private record Configured(Path file, Pattern pattern, String value) {}
 
     private Stream<Configured> configured(String client) {
-        Clues server = login().primary();
+        ServiceClues server = login().primary();
         Stream<Configured> built = server.dockerfile().stream()
                 .flatMap(file -> passwordVariables(client).stream()
                         .flatMap(name ->
@@ -190,7 +190,7 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
 
     /** Whether the server probably requires a password that its variables do not have. */
     boolean lacksPassword(String client) {
-        Clues server = tier.primary();
+        ServiceClues server = tier.primary();
         boolean required = (client.contains("{login}") || isBesideUrl())
                 ? server.matches(LOGIN)
                 : !passwordVariables(client).isEmpty() && !server.matches(NO_LOGIN);

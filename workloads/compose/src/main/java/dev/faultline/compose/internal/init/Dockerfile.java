@@ -1,6 +1,6 @@
 package dev.faultline.compose.internal.init;
 
-import dev.faultline.compose.internal.Program;
+import dev.faultline.compose.internal.ProcessSettings;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import java.nio.file.Files;
@@ -34,8 +34,9 @@ record Dockerfile(String base, List<String> lines) {
         String text = build.flatMap(settings -> settings.get("dockerfile_inline", Setting::text))
                 .or(() -> path(service).map(ConfigFiles::read))
                 .orElse("");
-        Map<String, String> arguments = new HashMap<>(
-                build.flatMap(settings -> settings.get("args", Program::pairs)).orElse(Map.of()));
+        Map<String, String> arguments =
+                new HashMap<>(build.flatMap(settings -> settings.get("args", ProcessSettings::pairs))
+                        .orElse(Map.of()));
         Map<String, Dockerfile> stages = new HashMap<>();
         Dockerfile stage = NONE;
         for (String written : instructions(text)) {
@@ -101,7 +102,7 @@ record Dockerfile(String base, List<String> lines) {
      * its base does not count.
      */
     private static Optional<Path> namedLike(String image, Setting service) {
-        String name = Clues.lastPart(image);
+        String name = ServiceClues.lastPart(image);
         Pattern extension = Pattern.compile("(?im)^FROM (?:\\S*/)?" + Pattern.quote(name) + "(?![\\w-])");
         return ProjectFiles.neighbours(service)
                 .filter(entry -> ("-" + name)

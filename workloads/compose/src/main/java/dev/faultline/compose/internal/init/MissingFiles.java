@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the configuration that nodes lack although their mounts are valid, because a run creates missing directories. */
-record MissingFiles(Guess guess) {
+record MissingFiles(TopologyGuess guess) {
     /** The places of the configuration without which a server does not start. */
     private static final Pattern REQUIRED = Pattern.compile(
             ".*/etc/(?:nginx|haproxy|envoy|cassandra|clickhouse-\\w+|caddy|.*Caddyfile)|/usr/share/\\w+search/config");
@@ -52,7 +52,7 @@ record MissingFiles(Guess guess) {
      * Returns the paths that a node needs from this mount. Skips missing read-only mounts and files that have a
      * substitute, because other comments report those.
      */
-    private static Stream<Path> needed(Clues node, MountPoint mount) {
+    private static Stream<Path> needed(ServiceClues node, MountPoint mount) {
         boolean missing = Files.notExists(mount.path());
         if (ConfigFiles.standIn(mount).isPresent() || (mount.readOnly() && missing)) {
             return Stream.empty();
@@ -69,18 +69,19 @@ record MissingFiles(Guess guess) {
     }
 
     /** Its bind mounts, except for those that a service without faults may fill. */
-    private Stream<MountPoint> mounts(Clues node) {
+    private Stream<MountPoint> mounts(ServiceClues node) {
         return node.binds()
                 .filter(mount -> guess.others().stream()
-                        .flatMap(Clues::binds)
+                        .flatMap(ServiceClues::binds)
                         .noneMatch(other -> !other.readOnly() && mount.path().startsWith(other.path())));
     }
 
     /** A balancer's configuration names the services behind it, unless they announce themselves. */
     private Stream<String> unread(Tier tier) {
-        Clues balancer = tier.first();
-        boolean read = Routes.forwards(balancer)
-                || guess.services().stream().anyMatch(one -> balancer.hasAddressOf(one) || Calls.isAnnounced(one));
+        ServiceClues balancer = tier.first();
+        boolean read = BalancerRoutes.forwards(balancer)
+                || guess.services().stream()
+                        .anyMatch(one -> balancer.hasAddressOf(one) || TierCallGraph.isAnnounced(one));
         String warning = "Guess: the port and the calls of " + tier.name() + ", because init found no configuration"
                 + " that names its servers. If one is missing, supply it, delete this section and run init again.";
         return tier.isBalancer() && !tier.isPooler() && !read ? Stream.of(warning) : Stream.empty();

@@ -10,10 +10,10 @@ import java.util.Optional;
  * @param part the members of the tier that belong to this group
  */
 record NamedGroup(String name, Tier tier, Tier part) {
-    static List<NamedGroup> of(Guess guess) {
+    static List<NamedGroup> of(TopologyGuess guess) {
         List<NamedGroup> groups = new ArrayList<>();
         for (Tier tier : guess.tiers()) {
-            Optional<Clues> primary = QuorumGuess.fixedPrimary(tier, guess);
+            Optional<ServiceClues> primary = QuorumGuess.fixedPrimary(tier, guess);
             Tier serving = primary.map(one -> tier.part(one::equals)).orElse(tier);
             groups.add(new NamedGroup(freeName(serving.name(), serving, groups, guess), tier, serving));
             if (primary.isPresent()) {
@@ -25,7 +25,7 @@ record NamedGroup(String name, Tier tier, Tier part) {
         return groups;
     }
 
-    private static String freeName(String wanted, Tier part, List<NamedGroup> earlier, Guess guess) {
+    private static String freeName(String wanted, Tier part, List<NamedGroup> earlier, TopologyGuess guess) {
         List<String> taken = new ArrayList<>(names(earlier));
         guess.services().stream()
                 .filter(service -> !part.members.contains(service))
@@ -43,7 +43,7 @@ record NamedGroup(String name, Tier tier, Tier part) {
     }
 
     List<String> services() {
-        return part.members.stream().map(Clues::name).toList();
+        return part.members.stream().map(ServiceClues::name).toList();
     }
 
     /** Whether it is the only group of its tier, or that of the primary. */

@@ -36,7 +36,7 @@ final class NodeLimit {
     /** Whether it has lost all its callers, or is a balancer that has lost all its servers. */
     private static boolean isStranded(Tier tier, List<Tier> kept, Collection<Tier> chosen) {
         return (chosen.stream().anyMatch(caller -> caller.calls.contains(tier))
-                        && Calls.uncalled(kept).contains(tier))
+                        && TierCallGraph.uncalled(kept).contains(tier))
                 || (tier.isBalancer()
                         && !tier.calls.isEmpty()
                         && tier.calls.stream().noneMatch(kept::contains));

@@ -1,6 +1,6 @@
 package dev.faultline.compose.internal.init;
 
-import dev.faultline.compose.internal.init.Experiments.Effect;
+import dev.faultline.compose.internal.init.OutageExperiments.Effect;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the section from an observation. What the stack has not shown is guessed as in a plain {@link Draft}. */
+/** Writes the section from an observation. What the stack has not shown is guessed as in a plain {@link SectionDraft}. */
 final class ObservedDraft {
-    private final Guess guess;
-    private final Observation seen;
-    private final Lines lines = new Lines();
-    private final Draft plain;
+    private final TopologyGuess guess;
+    private final StackObservation seen;
+    private final YamlLines lines = new YamlLines();
+    private final SectionDraft plain;
     private final SetupDraft setup;
     private final Map<NamedGroup, List<NamedGroup>> calls;
 
-    ObservedDraft(Guess guess, Observation seen) {
+    ObservedDraft(TopologyGuess guess, StackObservation seen) {
         this.guess = guess;
         this.seen = seen;
-        this.plain = new Draft(guess, lines);
+        this.plain = new SectionDraft(guess, lines);
         this.setup = new SetupDraft(guess, lines);
         this.calls = seen.calls();
     }
@@ -63,8 +63,8 @@ final class ObservedDraft {
 
     private void addRequest() {
         if (seen.request.isEmpty()) {
-            lines.warn(OpenPath.TO_DO);
-            lines.stated("client", ClientDraft.setting(false, "", OpenPath.PLACEHOLDER));
+            lines.warn(UnresolvedProbePath.TO_DO);
+            lines.stated("client", ClientDraft.setting(false, "", UnresolvedProbePath.PLACEHOLDER));
             return;
         }
         List<NamedGroup> unneeded = seen.groups().stream()
@@ -120,10 +120,10 @@ final class ObservedDraft {
                 .flatMap(other -> other.services().stream())
                 .toList();
         List<Integer> dialed = seen.traffic.dialed(others, group.services());
-        List<Integer> requested = seen.request.filter(get -> get.entry().equals(group)).map(Get::port).stream()
+        List<Integer> requested = seen.request.filter(get -> get.entry().equals(group)).map(GetRequest::port).stream()
                 .toList();
         Map<String, Integer> ports = new LinkedHashMap<>();
-        for (Clues member : group.part().members) {
+        for (ServiceClues member : group.part().members) {
             List<Integer> guessed = guess.port(member, group.tier()).stream().toList();
             // Prefer the built-in client's port to one that a balancer uses for health checks.
             Stream.of(
@@ -163,7 +163,8 @@ final class ObservedDraft {
     }
 
     private void addPeerPorts(NamedGroup group, List<Integer> served) {
-        List<String> peers = group.tier().members.stream().map(Clues::name).toList();
+        List<String> peers =
+                group.tier().members.stream().map(ServiceClues::name).toList();
         List<Integer> ports = seen.traffic.dialed(peers, group.services());
         if (!ports.isEmpty() && !(group.isSplit() && served.containsAll(ports))) {
             lines.observed("peer-ports", ports.toString(), "the members connect to each other here.");

@@ -31,7 +31,7 @@ record PortGuess(int number, boolean doubtful) {
                     + "[\\W_]{0,20}(?:port|addr\\w{0,3})\\W{1,4}(?:[\\d.]{7,15}:)?(\\d{2,5})\\b");
 
     /** The settings of the other tiers and services of the file may name the port. */
-    static Optional<PortGuess> of(Clues service, Tier tier, List<Tier> all, List<Clues> services) {
+    static Optional<PortGuess> of(ServiceClues service, Tier tier, List<Tier> all, List<ServiceClues> services) {
         List<Integer> dialed = all.stream()
                 .filter(caller -> caller.calls.contains(tier))
                 .flatMap(caller -> caller.members.stream())
@@ -57,7 +57,7 @@ record PortGuess(int number, boolean doubtful) {
                 .toList();
         List<Integer> published = service.service().ports();
 
-        List<Integer> routed = tier.isBalancer() ? Routes.ports(service) : List.of();
+        List<Integer> routed = tier.isBalancer() ? BalancerRoutes.ports(service) : List.of();
         boolean several = published.stream().filter(port -> !isHttps(port)).count() > 1
                 && Stream.of(set, dialed, routed).allMatch(List::isEmpty);
         // A worker may fetch its tasks from another port than the one that serves requests.
@@ -87,14 +87,14 @@ record PortGuess(int number, boolean doubtful) {
                 .or(() -> tier.product.map(product -> new PortGuess(product.port(), true)));
     }
 
-    private static boolean isWorker(Tier tier, List<Clues> services) {
+    private static boolean isWorker(Tier tier, List<ServiceClues> services) {
         return tier.isApplication()
                 && tier.first().ports().isEmpty()
                 && services.stream().noneMatch(any -> any.refersTo(tier.first()));
     }
 
     /** Leaves out an application's ports for operators and for its other nodes, unless it has no others. */
-    private static List<Integer> forClients(List<Integer> ports, Clues service, Tier tier) {
+    private static List<Integer> forClients(List<Integer> ports, ServiceClues service, Tier tier) {
         if (ports.size() < 2 || !tier.isApplication()) {
             return ports;
         }
@@ -103,12 +103,12 @@ record PortGuess(int number, boolean doubtful) {
         return rest.isEmpty() ? ports : rest;
     }
 
-    private static boolean isDebugger(int port, Clues service) {
+    private static boolean isDebugger(int port, ServiceClues service) {
         return port == 9229 || (port == 5005 && service.text().contains("jdwp"));
     }
 
     /** The values of variables such as {@code UVICORN_PORT}, unless they seem to belong to another server. */
-    private static List<Integer> inVariables(Clues service) {
+    private static List<Integer> inVariables(ServiceClues service) {
         String name = service.name().toUpperCase(Locale.ROOT).replace('-', '_');
         List<MatchResult> own = VARIABLE.matcher(service.text())
                 .results()
@@ -120,36 +120,36 @@ record PortGuess(int number, boolean doubtful) {
                 own.stream().filter(match -> name.contains(match.group(1))).toList();
         return (named.isEmpty() ? own : named)
                 .stream()
-                        .flatMap(match -> Clues.ports(Pattern.compile("=(\\d+)"), match.group()).stream())
+                        .flatMap(match -> ServiceClues.ports(Pattern.compile("=(\\d+)"), match.group()).stream())
                         .distinct()
                         .toList();
     }
 
     /** Whether settings name this port and no other, and the service publishes it or a balancer forwards to it. */
-    boolean isStated(Clues service, Tier tier, List<Tier> all) {
+    boolean isStated(ServiceClues service, Tier tier, List<Tier> all) {
         Stream<Integer> set = tier.patterns("port-from").flatMap(pattern -> service.portsAt(pattern).stream());
         Stream<Integer> dialed = all.stream()
                 .filter(caller -> caller.calls.contains(tier))
                 .map(Tier::first)
                 .flatMap(caller -> caller.portsOf(service).stream());
-        List<Integer> listens = tier.isBalancer() ? Routes.ports(service) : service.portsAt(LISTENS);
+        List<Integer> listens = tier.isBalancer() ? BalancerRoutes.ports(service) : service.portsAt(LISTENS);
         List<Integer> found = Stream.of(set, dialed, listens.stream())
                 .flatMap(ports -> ports)
                 .distinct()
                 .toList();
         List<Integer> published = service.service().ports();
         boolean balanced = all.stream()
-                .anyMatch(caller -> caller.calls.contains(tier) && Routes.forwardsTo(caller.first(), service));
+                .anyMatch(caller -> caller.calls.contains(tier) && BalancerRoutes.forwardsTo(caller.first(), service));
         return found.equals(List.of(number)) && (published.contains(number) || (published.isEmpty() && balanced));
     }
 
     /** Prefers the port of the product behind a balancer, then its own usual port, then a common port for HTTP. */
-    private static PortGuess choose(List<Integer> found, Clues service, Tier tier) {
+    private static PortGuess choose(List<Integer> found, ServiceClues service, Tier tier) {
         List<Integer> ports = forClients(found, service, tier);
         List<Integer> plain = ports.stream().filter(port -> !isHttps(port)).toList();
         Stream<Integer> likely = Stream.concat(tier.calls.stream().filter(called -> tier.isBalancer()), Stream.of(tier))
                 .flatMap(known -> known.product.stream())
-                .map(Product::port);
+                .map(KnownProduct::port);
         int port = Stream.of(
                         likely.filter(ports::contains),
                         plain.stream().filter(one -> tier.isApplication() && isHttp(one)),
@@ -163,7 +163,8 @@ record PortGuess(int number, boolean doubtful) {
     }
 
     /** The product's own port, unless the file suggests that the service has moved it. */
-    private static PortGuess ofStore(Clues service, Tier tier, List<Integer> dialed, List<Clues> services) {
+    private static PortGuess ofStore(
+            ServiceClues service, Tier tier, List<Integer> dialed, List<ServiceClues> services) {
         int standard = tier.product.orElseThrow().port();
         if (dialed.size() == 1 && tier.words("other-ports").contains(String.valueOf(dialed.get(0)))) {
             return new PortGuess(dialed.get(0), false);
@@ -173,7 +174,7 @@ record PortGuess(int number, boolean doubtful) {
         }
         // A node may publish only its console, so another port counts only if a setting names it too.
         boolean numbered = tier.members.stream()
-                        .map(Clues::ports)
+                        .map(ServiceClues::ports)
                         .filter(ports -> !ports.isEmpty())
                         .distinct()
                         .count()
@@ -193,7 +194,7 @@ record PortGuess(int number, boolean doubtful) {
                 .map(port -> new PortGuess(port, true))
                 // A pod that declares ports usually declares all of them.
                 .or(() -> service.ports().stream()
-                        .filter(port -> service.text().contains(Draft.CLAIMS)
+                        .filter(port -> service.text().contains(SectionDraft.CLAIMS)
                                 && !tier.isOtherPort(port)
                                 && !isNamed(standard, service))
                         .findFirst()
@@ -201,7 +202,7 @@ record PortGuess(int number, boolean doubtful) {
                 .orElse(new PortGuess(standard, numbered && !service.ports().isEmpty()));
     }
 
-    private static boolean isNamed(int port, Clues service) {
+    private static boolean isNamed(int port, ServiceClues service) {
         return service.matches(Pattern.compile("\\b" + port + "\\b"));
     }
 

@@ -21,7 +21,7 @@ record QuorumGuess(String value, Optional<String> assumption) {
     /** Servers that all accept writes generate different keys. */
     private static final Pattern KEY_OFFSET = Pattern.compile("(?i)auto.increment.offset ?= ?(\\d+)");
 
-    static QuorumGuess of(Tier tier, Guess guess) {
+    static QuorumGuess of(Tier tier, TopologyGuess guess) {
         if (!tier.isStore()) {
             return ofReplicas(tier);
         }
@@ -37,7 +37,7 @@ record QuorumGuess(String value, Optional<String> assumption) {
                 : quorum;
     }
 
-    private static QuorumGuess ofStore(Tier tier, Guess guess) {
+    private static QuorumGuess ofStore(Tier tier, TopologyGuess guess) {
         Optional<String> known = tier.setting("quorum")
                 .filter(value -> value.equals("majority") || tier.words("calls").isEmpty() || !tier.calls.isEmpty());
         if (known.isPresent()) {
@@ -63,8 +63,8 @@ record QuorumGuess(String value, Optional<String> assumption) {
         return assuming(tier.containers() == 2 ? "1" : "majority", "another node takes over when a primary fails.");
     }
 
-    private static boolean mayFailOver(Tier tier, Guess guess) {
-        List<Clues> writable = tier.members.stream()
+    private static boolean mayFailOver(Tier tier, TopologyGuess guess) {
+        List<ServiceClues> writable = tier.members.stream()
                 .filter(member -> !Tier.isNamedLikeReplica(member))
                 .toList();
         long named = writable.stream()
@@ -78,14 +78,14 @@ record QuorumGuess(String value, Optional<String> assumption) {
     }
 
     /** The primary of a store that has replicas but no failover; empty if the files do not show which member it is. */
-    static Optional<Clues> fixedPrimary(Tier tier, Guess guess) {
+    static Optional<ServiceClues> fixedPrimary(Tier tier, TopologyGuess guess) {
         if (!tier.isStore() || tier.members.size() < 2 || !ofStore(tier, guess).equals(PRIMARY_UNKNOWN)) {
             return Optional.empty();
         }
-        List<Clues> candidates = tier.members.stream()
+        List<ServiceClues> candidates = tier.members.stream()
                 .filter(member -> !Tier.isNamedLikeReplica(member))
                 .toList();
-        List<Clues> primaries = candidates.stream()
+        List<ServiceClues> primaries = candidates.stream()
                 .filter(member -> candidates.stream()
                         .allMatch(other -> other.equals(member) || (other.refersTo(member) && !member.refersTo(other))))
                 .filter(member -> member.service().replicas() == 1)
@@ -98,7 +98,7 @@ record QuorumGuess(String value, Optional<String> assumption) {
                 && tier.members.stream().anyMatch(member -> member.name().matches("(?i).*follower.*"))) {
             return assuming("majority", "these nodes elect a leader, which takes a majority.");
         }
-        boolean peers = tier.relatesTo(tier, Clues::hasAddressOf) && !Routes.forwards(tier.first());
+        boolean peers = tier.relatesTo(tier, ServiceClues::hasAddressOf) && !BalancerRoutes.forwards(tier.first());
         boolean keepsData = !tier.claims().isEmpty()
                 || (tier.data().isPresent() && !tier.first().isBuilt());
         return tier.product.isEmpty() && (peers || (keepsData && tier.calls.isEmpty()))

@@ -40,7 +40,7 @@ final class SetupDraft {
     /** A script that starts the stack and then works in its containers. */
     private static final Pattern AFTER_START =
             Pattern.compile("(?s)\\A#!.*compose [^\\n]*\\bup\\b.*docker[^\\n]{0,40} exec ");
-    /** Matches the lines of {@link Clues#text} that hold only names, and so are no evidence of a setup command. */
+    /** Matches the lines of {@link ServiceClues#text} that hold only names, and so are no evidence of a setup command. */
     private static final Pattern NAMES = Pattern.compile("(?m)^(?:name|needs|source) .*");
 
     /** Data that a node needs if it matches {@code settings}, and that a matching {@code command} loads. */
@@ -54,17 +54,17 @@ final class SetupDraft {
                     "(?!.*(?:SECURITY_PLUGIN|security.disabled|securityindex)\\W+true).*INSTALL_DEMO_CONFIG=true",
                     "securityadmin"));
 
-    private final Guess guess;
-    private final Lines lines;
+    private final TopologyGuess guess;
+    private final YamlLines lines;
     private final List<Tier> clusters;
     /** The clusters that no container seems to set up. */
     private final List<Tier> open;
 
-    private final List<Clues> steps;
+    private final List<ServiceClues> steps;
     /** The steps that a group's setting {@code once} names. */
-    private final List<Clues> placed = new ArrayList<>();
+    private final List<ServiceClues> placed = new ArrayList<>();
 
-    SetupDraft(Guess guess, Lines lines) {
+    SetupDraft(TopologyGuess guess, YamlLines lines) {
         this.guess = guess;
         this.lines = lines;
         this.clusters = guess.tiers().stream()
@@ -86,7 +86,7 @@ final class SetupDraft {
     }
 
     /** Whatever its name is, it has the command that forms a cluster, and then exits. */
-    private boolean connectsServers(Clues service) {
+    private boolean connectsServers(ServiceClues service) {
         return service.service().ports().isEmpty()
                 && guess.auxiliaries().contains(service)
                 && guess.auxiliaries().exitsUnawaited(service)
@@ -119,7 +119,7 @@ final class SetupDraft {
         }
     }
 
-    private void addStep(Clues step) {
+    private void addStep(ServiceClues step) {
         if (guess.entry().isGateway() && guess.auxiliaries().migrates(step)) {
             lines.comment("To do: make the gateway wait for " + step.name() + " with service_completed_successfully.");
         }
@@ -154,7 +154,7 @@ final class SetupDraft {
                     .ifPresent(this::addStep);
             List<String> rest = steps.stream()
                     .filter(step -> !placed.contains(step))
-                    .map(Clues::name)
+                    .map(ServiceClues::name)
                     .toList();
             if (!rest.isEmpty()) {
                 lines.comment("Guess: these services do the setup, and the load does not wait for them: "
@@ -179,7 +179,7 @@ final class SetupDraft {
         Stream<String> work = guess.services().stream()
                 .filter(one -> one.equals(tier.first()) || mayConnect(one, tier))
                 .map(one -> one.isBuilt() && one.command().matches("(?!.*\\bsh\\b).+") ? one.command() : work(one));
-        if (Patterns.has("(?s)\\A" + load.settings(), tier.first().text()) && work.noneMatch(loads)) {
+        if (RegexSearch.has("(?s)\\A" + load.settings(), tier.first().text()) && work.noneMatch(loads)) {
             lines.comment("To do: add the setting once, with a command that loads the " + load.what() + " of "
                     + tier.name() + ". init found no container that does this." + see(tier, loads));
         }
@@ -191,7 +191,7 @@ final class SetupDraft {
                 .filter(tier -> tier.containers() > 1
                         && !tier.isBalancer()
                         && words(tier).isEmpty())
-                .filter(tier -> tier.isStore() || !Product.isOwnProgram(tier.first()))
+                .filter(tier -> tier.isStore() || !KnownProduct.isOwnProgram(tier.first()))
                 .filter(tier -> workOfContainers().noneMatch(SetupDraft::forms))
                 .flatMap(tier -> script(tier, SetupDraft::forms).stream())
                 .findFirst()
@@ -214,13 +214,13 @@ final class SetupDraft {
                         && tier.reach().stream().anyMatch(Tier::isStore))
                 .limit(1)
                 .flatMap(tier -> script(tier, text -> MIGRATES.matcher(text).find()).stream())
-                .filter(file -> Probe.of(guess).isEmpty())
+                .filter(file -> ProbePath.of(guess).isEmpty())
                 .forEach(file -> lines.comment("To do: if the client needs the database's tables, add the migration in "
                         + file + " as the setting once of the application. init found no container that runs it."));
     }
 
     /** A step that never mentions the servers does something else, such as creating keys. */
-    private static boolean mayConnect(Clues step, Tier tier) {
+    private static boolean mayConnect(ServiceClues step, Tier tier) {
         return tier.members.stream().anyMatch(member -> step.waitsFor(member) || member.isNamedIn(step.text()));
     }
 
@@ -242,7 +242,7 @@ final class SetupDraft {
         boolean coordinated = !tier.calls.isEmpty()
                 || (tier.setting("quorum").isPresent() && tier.words("calls").isEmpty());
         boolean findPeers = tier.words("joins-with").isEmpty()
-                && (tier.relatesTo(tier, Clues::hasAddressOf)
+                && (tier.relatesTo(tier, ServiceClues::hasAddressOf)
                         || tier.members.stream().anyMatch(one -> one.matches(JOINS)));
         return !needsStep(tier) && (coordinated || findPeers);
     }
@@ -254,7 +254,7 @@ final class SetupDraft {
     }
 
     /** Its settings, and the project's scripts that its command names, however they get into its image. */
-    private String work(Clues service) {
+    private String work(ServiceClues service) {
         Path project = service.service().at().project().path(".");
         List<String> programs = Stream.of(startOf(service, project).split("[\\s;&\"',\\]]+"))
                 .map(word -> word.replaceFirst(".*/", ""))
@@ -265,7 +265,7 @@ final class SetupDraft {
                 + ProjectFiles.files(roots, INSTRUCTIONS).stream()
                         .filter(file -> programs.contains(String.valueOf(file.getFileName())))
                         // Skip an application's source code, which mentions servers without setting them up.
-                        .filter(file -> !Product.isOwnProgram(service)
+                        .filter(file -> !KnownProduct.isOwnProgram(service)
                                 || !file.toString().matches(".*\\.(?:py|js)"))
                         .map(ConfigFiles::read)
                         .flatMap(ConfigFiles::lines)
@@ -273,7 +273,7 @@ final class SetupDraft {
     }
 
     /** A product's own image has none of the project's scripts. Any other may come from a Dockerfile nearby. */
-    private String startOf(Clues service, Path project) {
+    private String startOf(ServiceClues service, Path project) {
         if (service.dockerfile().isEmpty()
                 && guess.auxiliaries().products().stream().anyMatch(product -> product.isImage(service.image()))) {
             return "";
@@ -310,7 +310,7 @@ final class SetupDraft {
                         && (!command.contains("{cluster}") || cluster.matches("[\\w.-]+"));
         List<String> called = tier.calls.stream()
                 .sorted(Comparator.comparing(
-                        one -> one.product.map(Product::rank).orElse(0)))
+                        one -> one.product.map(KnownProduct::rank).orElse(0)))
                 .filter(one -> addresses(one).size() == one.containers())
                 .flatMap(one ->
                         one.find("cluster-from").map(name -> name + "/" + String.join(",", addresses(one))).stream())

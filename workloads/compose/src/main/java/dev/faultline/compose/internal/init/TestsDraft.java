@@ -6,7 +6,7 @@ import java.util.List;
 final class TestsDraft {
     private TestsDraft() {}
 
-    static void write(List<NamedGroup> groups, Lines lines) {
+    static void write(List<NamedGroup> groups, YamlLines lines) {
         // A few random kills could all miss the group that has the data.
         List<String> kills = groups.stream()
                 .filter(group -> groups.size() > 1 && !group.tier().isBalancer())

@@ -21,7 +21,7 @@ final class Tier {
             Pattern.compile(".*(/docker-entrypoint|conf|certs?|ssl|(?<![a-z])logs?(?![a-z])|backup"
                     + "|init|scripts?|plugins|node_modules|user_files|/tmp|/etc(/|$)|\\.sock).*");
 
-    private static final Pattern CLAIMS = Pattern.compile("(?m)^" + Pattern.quote(Draft.CLAIMS) + "=(.+)");
+    private static final Pattern CLAIMS = Pattern.compile("(?m)^" + Pattern.quote(SectionDraft.CLAIMS) + "=(.+)");
     private static final Pattern TCP = Pattern.compile("mode tcp|stream ?\\{");
 
     private static final Pattern GATEWAY =
@@ -31,9 +31,9 @@ final class Tier {
             Pattern.compile("(?i)master|slave|primary|secondary|replica|standby|arbiter|leader|follower|[-_.]");
 
     /** Empty for the user's own application, or for a product that is not known. */
-    final Optional<Product> product;
+    final Optional<KnownProduct> product;
 
-    final List<Clues> members = new ArrayList<>();
+    final List<ServiceClues> members = new ArrayList<>();
     final Set<Tier> calls = new LinkedHashSet<>();
     /** The calls that no setting confirms. */
     final Set<Tier> assumed = new LinkedHashSet<>();
@@ -43,31 +43,31 @@ final class Tier {
     /** The name that tells it from other clusters of its product; may be empty. */
     final String cluster;
 
-    Tier(Optional<Product> product, String cluster) {
+    Tier(Optional<KnownProduct> product, String cluster) {
         this.product = product;
         this.cluster = cluster;
     }
 
     /** A tier of the same product with some of the members, and no calls. */
-    Tier part(Predicate<Clues> chosen) {
+    Tier part(Predicate<ServiceClues> chosen) {
         Tier part = new Tier(product, cluster);
         members.stream().filter(chosen).forEach(part.members::add);
         return part;
     }
 
-    Clues first() {
+    ServiceClues first() {
         return members.get(0);
     }
 
     /** The member whose variables are most likely to have the login. */
-    Clues primary() {
+    ServiceClues primary() {
         return members.stream()
                 .filter(member -> !isNamedLikeReplica(member))
                 .findFirst()
                 .orElse(first());
     }
 
-    static boolean isNamedLikeReplica(Clues service) {
+    static boolean isNamedLikeReplica(ServiceClues service) {
         return service.name().matches("(?i).*(?:slave|replica|standby|secondary|arbiter).*");
     }
 
@@ -77,13 +77,13 @@ final class Tier {
             return first().name();
         }
         String common = first().name();
-        for (Clues member : members) {
+        for (ServiceClues member : members) {
             while (!member.stem().startsWith(common)) {
                 common = common.substring(0, common.length() - 1);
             }
         }
         common = common.replaceFirst("[-_.0]+$", "").toLowerCase(Locale.ROOT);
-        return common.length() > 1 ? common : product.map(Product::word).orElse("app");
+        return common.length() > 1 ? common : product.map(KnownProduct::word).orElse("app");
     }
 
     int containers() {
@@ -95,11 +95,11 @@ final class Tier {
     }
 
     boolean isBalancer() {
-        return product.filter(Product::isBalancer).isPresent();
+        return product.filter(KnownProduct::isBalancer).isPresent();
     }
 
     boolean isPooler() {
-        return product.filter(Product::isPooler).isPresent();
+        return product.filter(KnownProduct::isPooler).isPresent();
     }
 
     boolean isOtherPort(int port) {
@@ -114,7 +114,7 @@ final class Tier {
 
     /** Whether it is a web application or an unknown product. */
     boolean isApplication() {
-        return product.map(Product::isApplication).orElse(true);
+        return product.map(KnownProduct::isApplication).orElse(true);
     }
 
     boolean isGateway() {
@@ -140,7 +140,7 @@ final class Tier {
                 || name().matches("(?i).*(?:proxy|web|front|ui|bff|client).*");
     }
 
-    static boolean isGateway(Clues service) {
+    static boolean isGateway(ServiceClues service) {
         return GATEWAY.matcher(service.name()).matches()
                 || GATEWAY.matcher(service.image()).matches();
     }
@@ -150,15 +150,15 @@ final class Tier {
         return isStore()
                 || (product.isEmpty()
                         && !first().isBuilt()
-                        && !Product.isOwnProgram(first())
+                        && !KnownProduct.isOwnProgram(first())
                         && (STORE.matcher(name() + " " + first().image()).find() || data().isPresent()));
     }
 
     /** Whether a setting names the cluster of its members, or a balancer lists them together. */
-    boolean isDeclared(List<Clues> services) {
+    boolean isDeclared(List<ServiceClues> services) {
         return allMatch("cluster-from")
                 || services.stream()
-                        .flatMap(service -> Routes.pools(service).stream())
+                        .flatMap(service -> BalancerRoutes.pools(service).stream())
                         .anyMatch(pool -> members.stream().allMatch(member -> member.isNamedIn(pool)));
     }
 
@@ -173,7 +173,7 @@ final class Tier {
     /** Whether it only delivers files to a browser. */
     boolean isStatic() {
         return isApplication()
-                && (setting("application").equals(Optional.of("static")) || Auxiliaries.isFrontEnd(first()));
+                && (setting("application").equals(Optional.of("static")) || AuxiliaryServices.isFrontEnd(first()));
     }
 
     /** Whether it is a balancer without any sign of forwarding plain TCP. */
@@ -212,7 +212,7 @@ final class Tier {
     /** Adds a call, unless it would close a cycle, go the wrong way or lack a shared network. */
     void call(Tier other) {
         if (mayCall(other)
-                && relatesTo(other, Clues::sharesNetworkWith)
+                && relatesTo(other, ServiceClues::sharesNetworkWith)
                 && !other.reach().contains(this)) {
             calls.add(other);
         }
@@ -248,7 +248,7 @@ final class Tier {
     }
 
     /** Whether one of its members has this relation to a member of the other tier. */
-    boolean relatesTo(Tier other, BiPredicate<Clues, Clues> relation) {
+    boolean relatesTo(Tier other, BiPredicate<ServiceClues, ServiceClues> relation) {
         return members.stream().anyMatch(member -> other.members.stream().anyMatch(one -> relation.test(member, one)));
     }
 
@@ -297,7 +297,9 @@ final class Tier {
     boolean isCluster() {
         return containers() > 1
                 && (isStore()
-                        || (isApplication() && !Routes.forwards(first()) && relatesTo(this, Clues::hasAddressOf)));
+                        || (isApplication()
+                                && !BalancerRoutes.forwards(first())
+                                && relatesTo(this, ServiceClues::hasAddressOf)));
     }
 
     /** The ports in the addresses that its members have of each other. */
@@ -350,7 +352,7 @@ final class Tier {
         return !NO_DATA.matcher(directory).matches();
     }
 
-    private static List<String> folders(Clues member) {
+    private static List<String> folders(ServiceClues member) {
         return ConfigFiles.mounts(member.service().at()).stream()
                 .filter(point -> !point.readOnly() && !point.kind().equals("tmpfs"))
                 .map(MountPoint::target)

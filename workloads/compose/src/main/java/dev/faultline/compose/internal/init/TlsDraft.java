@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the certificates that a server's settings name, to write the setting {@code tls} or to ask for missing ones. */
-record TlsDraft(Clues server, Lines lines) {
+record TlsDraft(ServiceClues server, YamlLines lines) {
     private static final String FILE = "[=: ]+\\[?(\\S+\\.(?:pem|crt|cer|key))";
     private static final Pattern AUTHORITY =
             Pattern.compile("(?i)(?:ca[-_.]?(?:cert)?[-_.]?(?:file)?|authorities|trustedcas_filepath)" + FILE);
@@ -22,7 +22,7 @@ record TlsDraft(Clues server, Lines lines) {
             + "|^ASPNETCORE_URLS=https:[^;\\n]*$|^command .*corn .*--(?:ssl-)?certfile");
 
     /** Whether an application speaks only TLS. */
-    static boolean isRequiredBy(Clues application) {
+    static boolean isRequiredBy(ServiceClues application) {
         return application.matches(REQUIRED) && !application.text().contains("SERVER_SSL_ENABLED=false");
     }
 

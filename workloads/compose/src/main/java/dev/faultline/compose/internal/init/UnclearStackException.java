@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 public final class UnclearStackException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
-    UnclearStackException(List<Clues> leftOut) {
+    UnclearStackException(List<ServiceClues> leftOut) {
         super("init: nothing was written, because the files do not show how these services belong to the system: "
-                + leftOut.stream().map(Clues::name).collect(Collectors.joining(", "))
+                + leftOut.stream().map(ServiceClues::name).collect(Collectors.joining(", "))
                 + ". Add --observe, which starts the services and watches them.");
     }
 }

@@ -30,13 +30,13 @@ final class BoundPod implements AutoCloseable {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration POLL = Duration.ofMillis(20);
 
-    private final Site site;
+    private final SharedNodeContext site;
     private final Pod pod;
     private final String container;
     private final long createdNanos;
-    private final ImageHold image;
-    private volatile @Nullable Tools network;
-    private volatile @Nullable Tools disk;
+    private final ContainerRestartBlocker image;
+    private volatile @Nullable ToolsContainer network;
+    private volatile @Nullable ToolsContainer disk;
     private volatile @Nullable Limited limited;
     private volatile boolean diskStalls;
     private volatile ClockOffset offset = new ClockOffset(0, 0);
@@ -47,18 +47,18 @@ final class BoundPod implements AutoCloseable {
     private boolean closed;
 
     /** One start of the main container. */
-    private record Incarnation(String id, Tools tools, Optional<SystemUnderTest.Process> process) {}
+    private record Incarnation(String id, ToolsContainer tools, Optional<SystemUnderTest.Process> process) {}
 
     /** An instance of the main container whose resource limits a fault has changed. */
-    private record Limited(String id, Tools tools) {}
+    private record Limited(String id, ToolsContainer tools) {}
 
     /** @param container the one that runs the system */
-    BoundPod(Site site, Pod pod, Controller controller) {
+    BoundPod(SharedNodeContext site, Pod pod, Controller controller) {
         this.site = site;
         this.pod = pod;
         this.container = controller.container();
         this.createdNanos = site.pods().firstSeen(pod);
-        this.image = new ImageHold(site, pod, controller);
+        this.image = new ContainerRestartBlocker(site, pod, controller);
     }
 
     /**
@@ -75,13 +75,13 @@ final class BoundPod implements AutoCloseable {
             throw new ProviderException("the pod " + name() + " did not get Faultline's tools", null);
         }
         triedToEquip = true;
-        Duration limit = Tools.SILENCE.multipliedBy(2);
+        Duration limit = ToolsContainer.SILENCE.multipliedBy(2);
         site.pods()
                 .await(
                         limit,
                         () -> now().filter(BoundPod::hasNoTools),
                         () -> "the tools of another run are still active in the pod " + name());
-        network = Tools.forNetwork(site, pod, ports);
+        network = ToolsContainer.forNetwork(site, pod, ports);
         offset = ClockOffset.of(network.shell(), site.clock());
         equipped = true;
     }
@@ -90,7 +90,7 @@ final class BoundPod implements AutoCloseable {
     private static boolean hasNoTools(Pod pod) {
         return pod.getSpec().getEphemeralContainers().stream()
                 .map(EphemeralContainer::getName)
-                .filter(name -> name.startsWith(Tools.PREFIX) && !PodWatch.lacksImage(pod, name))
+                .filter(name -> name.startsWith(ToolsContainer.PREFIX) && !PodWatch.lacksImage(pod, name))
                 .allMatch(name -> PodWatch.status(pod, name)
                         .map(status -> status.getState().getTerminated())
                         .isPresent());
@@ -139,7 +139,7 @@ final class BoundPod implements AutoCloseable {
         return networkTools().shell().forward(ProxiedNetwork.API_PORT);
     }
 
-    private Tools networkTools() {
+    private ToolsContainer networkTools() {
         if (network == null) {
             throw new ShellException("Faultline may not add its tools to the pod " + name(), null);
         }
@@ -173,7 +173,7 @@ final class BoundPod implements AutoCloseable {
             requireOpen();
             closeIncarnation();
             try {
-                Tools tools = Tools.forProcesses(site, pod, container, id.get());
+                ToolsContainer tools = ToolsContainer.forProcesses(site, pod, container, id.get());
                 incarnation = new Incarnation(id.get(), tools, mainProcess(tools.shell()));
             } catch (ProviderException | ShellException | KubernetesClientException e) {
                 if (!awaitEnd(id.get(), EXIT_TIMEOUT)) {
@@ -273,7 +273,7 @@ final class BoundPod implements AutoCloseable {
             requireOpen();
             String id = runningId()
                     .orElseThrow(() -> new IllegalStateException("the container of " + name() + " does not run"));
-            known = new Limited(id, Tools.forLimits(site, pod, container, id));
+            known = new Limited(id, ToolsContainer.forLimits(site, pod, container, id));
             limited = known;
         }
         return known.tools().shell();
@@ -309,7 +309,7 @@ final class BoundPod implements AutoCloseable {
     synchronized void mountDisk(String volume) {
         stop().orThrow();
         try {
-            disk = Tools.forDisk(site, pod, volume);
+            disk = ToolsContainer.forDisk(site, pod, volume);
         } finally {
             image.release();
         }
@@ -322,10 +322,10 @@ final class BoundPod implements AutoCloseable {
 
     /** A shell in the container that runs the fault-injecting file system; empty if the pod has none. */
     Optional<Shell> diskShell() {
-        return Optional.ofNullable(disk).map(Tools::shell);
+        return Optional.ofNullable(disk).map(ToolsContainer::shell);
     }
 
-    ImageHold image() {
+    ContainerRestartBlocker image() {
         return image;
     }
 
@@ -357,7 +357,7 @@ final class BoundPod implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        Tools mounted = disk;
+        ToolsContainer mounted = disk;
         try (mounted) {
             image.follow();
             closeLimits();

@@ -2,8 +2,8 @@ package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.kubernetes.internal.pods.Api;
-import dev.faultline.kubernetes.internal.pods.Templates;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
+import dev.faultline.kubernetes.internal.pods.PodTemplates;
 import dev.faultline.kubernetes.internal.safety.ManifestGuard;
 import dev.faultline.kubernetes.internal.safety.Watchdog;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param allowed what the manifests may have beyond the run's namespace
  */
-record ClusterStart(RunNamespace namespace, Subject subject, List<String> allowed, Diagnostics.Output output) {
+record ClusterStart(RunNamespace namespace, TestedSystem subject, List<String> allowed, Diagnostics.Output output) {
     private static final Duration NOTE_INTERVAL = Duration.ofSeconds(1);
 
     /**
@@ -30,7 +30,7 @@ record ClusterStart(RunNamespace namespace, Subject subject, List<String> allowe
      *
      * @param cluster makes the cluster of the ready pods
      */
-    Cluster start(BiFunction<Site, List<Pod>, Cluster> cluster) {
+    Cluster start(BiFunction<SharedNodeContext, List<Pod>, Cluster> cluster) {
         try {
             namespace.open();
             PodWatch pods = namespace.keep(new PodWatch(namespace));
@@ -44,13 +44,14 @@ record ClusterStart(RunNamespace namespace, Subject subject, List<String> allowe
         } catch (RuntimeException e) {
             try (namespace) {
                 throw e instanceof KubernetesClientException refusal
-                        ? new ProviderException("the Kubernetes API failed: " + Api.reason(refusal), e)
+                        ? new ProviderException("the Kubernetes API failed: " + ApiRequests.reason(refusal), e)
                         : e;
             }
         }
     }
 
-    private Cluster start(PodWatch pods, Diagnostics diagnostics, BiFunction<Site, List<Pod>, Cluster> cluster) {
+    private Cluster start(
+            PodWatch pods, Diagnostics diagnostics, BiFunction<SharedNodeContext, List<Pod>, Cluster> cluster) {
         List<HasMetadata> objects = subject.installation().objects().apply(namespace.name());
         diagnostics.maskSecrets();
         diagnostics.storeManifests(objects);
@@ -64,15 +65,15 @@ record ClusterStart(RunNamespace namespace, Subject subject, List<String> allowe
         installer.ifPresent(Installer::createPullSecrets);
         List<String> pullSecrets =
                 pullSecrets(Stream.concat(objects.stream(), pods.all().stream().filter(subject::owns)));
-        OwnTraffic traffic = new OwnTraffic(namespace.client());
+        HarnessNetworkPolicies traffic = new HarnessNetworkPolicies(namespace.client());
         Watchdog watchdog = namespace.startWatchdog(pullSecrets, owner -> traffic.admit(owner, List.of(), List.of()));
-        Relay relay = new Relay(namespace, pods, watchdog.owner(), pullSecrets);
+        RelayPod relay = new RelayPod(namespace, pods, watchdog.owner(), pullSecrets);
 
         Runnable stopNotes = namespace.repeat(NOTE_INTERVAL, diagnostics::noteStuckPod);
         List<Pod> ready;
         try {
             installer.ifPresent(Installer::createOthers);
-            ready = new Placement(pods, subject).awaitReady();
+            ready = new PodAssignment(pods, subject).awaitReady();
         } finally {
             stopNotes.run();
         }
@@ -83,14 +84,14 @@ record ClusterStart(RunNamespace namespace, Subject subject, List<String> allowe
                     .accept("warning: stored logs may show values of the Secrets " + String.join(" ", unmasked)
                             + ", because your user may not read them; grant the role that doctor --role prints");
         }
-        return cluster.apply(new Site(namespace, pods, relay, watchdog, diagnostics), ready);
+        return cluster.apply(new SharedNodeContext(namespace, pods, relay, watchdog, diagnostics), ready);
     }
 
     /** Returns the names of the image pull Secrets. Service accounts count too, because pods inherit their Secrets. */
     private static List<String> pullSecrets(Stream<HasMetadata> objects) {
         return objects.flatMap(object -> object instanceof ServiceAccount account
                         ? account.getImagePullSecrets().stream()
-                        : Templates.spec(object).stream().flatMap(pod -> pod.getImagePullSecrets().stream()))
+                        : PodTemplates.spec(object).stream().flatMap(pod -> pod.getImagePullSecrets().stream()))
                 .map(LocalObjectReference::getName)
                 .filter(name -> name != null && !name.isEmpty())
                 .distinct()

@@ -8,8 +8,8 @@ import dev.faultline.harness.internal.StampedLine;
 import dev.faultline.harness.internal.TimedLog;
 import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.secret.Secrets;
-import dev.faultline.kubernetes.internal.pods.Api;
-import dev.faultline.kubernetes.internal.pods.OwnPods;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
+import dev.faultline.kubernetes.internal.pods.HarnessPods;
 import dev.faultline.kubernetes.internal.pods.SecretMasks;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
@@ -55,12 +55,12 @@ final class Diagnostics {
 
     private final RunNamespace namespace;
     private final PodWatch pods;
-    private final Subject subject;
+    private final TestedSystem subject;
     private final Output output;
     private final long began;
     private final Set<String> noted = new HashSet<>();
 
-    Diagnostics(RunNamespace namespace, PodWatch pods, Subject subject, Output output) {
+    Diagnostics(RunNamespace namespace, PodWatch pods, TestedSystem subject, Output output) {
         this.namespace = namespace;
         this.pods = pods;
         this.subject = subject;
@@ -71,7 +71,7 @@ final class Diagnostics {
     /** In a namespace that others use too, only the tested pods are examined. */
     private List<Pod> ofSystem() {
         return pods.all().stream()
-                .filter(pod -> namespace.attached() ? subject.owns(pod) : !OwnPods.includes(pod))
+                .filter(pod -> namespace.attached() ? subject.owns(pod) : !HarnessPods.includes(pod))
                 .sorted(Comparator.comparing(PodWatch::name))
                 .toList();
     }
@@ -201,8 +201,8 @@ final class Diagnostics {
         long seconds = 1 + Duration.ofNanos(namespace.clock().nanos() - began).toSeconds();
         try {
             return Objects.requireNonNullElse(
-                    Api.withoutRetries(namespace.client())
-                            .raw(Api.path(pod) + "/log?container=" + container + "&previous=" + previous
+                    ApiRequests.withoutRetries(namespace.client())
+                            .raw(ApiRequests.path(pod) + "/log?container=" + container + "&previous=" + previous
                                     + "&timestamps=true&tailLines=" + LINES_STORED
                                     + (namespace.attached() ? "&sinceSeconds=" + seconds : "")),
                     "");

@@ -14,7 +14,7 @@ import java.util.Locale;
  * that no client wrote, and can also stand in for a lost write. So each run leaves a mark, a ConfigMap for each workload, and a run
  * that finds a mark must remove the data first.
  */
-record EarlierData(KubernetesClient client, String namespace, Subject subject) {
+record EarlierData(KubernetesClient client, String namespace, TestedSystem subject) {
     /** Runs the setting {@code reset} if a workload is marked. */
     void remove(List<PodNode> nodes) {
         List<String> found = found();

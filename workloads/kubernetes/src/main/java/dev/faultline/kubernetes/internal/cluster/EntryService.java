@@ -15,7 +15,7 @@ final class EntryService {
     private EntryService() {}
 
     /** Routes the client ports of all nodes of a workload through the Service, even if that selects only their primary. */
-    static void route(Site site, String name, List<PodNode> nodes) {
+    static void route(SharedNodeContext site, String name, List<PodNode> nodes) {
         Service service = site.client().services().withName(name).get();
         if (service == null || !ServiceAddress.hasAddress(service)) {
             throw new RejectedInputException(

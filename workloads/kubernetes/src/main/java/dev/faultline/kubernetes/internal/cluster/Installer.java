@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Await;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.InstallOrder;
 import dev.faultline.kubernetes.internal.safety.Leftovers;
 import dev.faultline.kubernetes.internal.safety.ManifestGuard;
@@ -31,12 +31,12 @@ final class Installer {
     private static final Duration POLL = Duration.ofMillis(250);
 
     private final RunNamespace namespace;
-    private final Subject subject;
+    private final TestedSystem subject;
     private final ManifestGuard guard;
     private final List<HasMetadata> objects;
     private final Set<String> created = new HashSet<>();
 
-    Installer(RunNamespace namespace, Subject subject, ManifestGuard guard, List<HasMetadata> objects) {
+    Installer(RunNamespace namespace, TestedSystem subject, ManifestGuard guard, List<HasMetadata> objects) {
         guard.check(objects, namespace.name());
         this.namespace = namespace;
         this.subject = subject;
@@ -67,7 +67,7 @@ final class Installer {
                     awaitEstablished(create(object));
                 }
             } else {
-                if (created.contains(Api.title(object))) {
+                if (created.contains(ApiRequests.title(object))) {
                     remove(object);
                 }
                 awaitSuccess(create(object));
@@ -119,7 +119,7 @@ final class Installer {
             if (outside) {
                 namespace.keep(() -> resource(stored).delete());
             }
-            created.add(Api.title(object));
+            created.add(ApiRequests.title(object));
             return stored;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409
@@ -144,7 +144,7 @@ final class Installer {
                 String phase = status(hook).path("phase").asText();
                 if (phase.equals("Failed") || hasCondition(hook, "Failed")) {
                     throw new ProviderException(
-                            "the " + event(hook) + " hook " + Api.title(hook) + " has failed", null);
+                            "the " + event(hook) + " hook " + ApiRequests.title(hook) + " has failed", null);
                 }
                 return phase.equals("Succeeded")
                         || hasCondition(hook, "Complete")
@@ -175,7 +175,7 @@ final class Installer {
         if (!Await.until(namespace.clock(), subject.startsWithin(), POLL, condition)) {
             throw new ProviderException(
                     "after " + Excerpts.seconds(subject.startsWithin()) + " (starts-within sets this limit), "
-                            + Api.title(object) + " " + failure,
+                            + ApiRequests.title(object) + " " + failure,
                     null);
         }
     }

@@ -30,7 +30,7 @@ import dev.faultline.kubernetes.internal.disruption.LivenessRestarts;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
-import dev.faultline.kubernetes.internal.safety.Guarded;
+import dev.faultline.kubernetes.internal.safety.HasWatchdog;
 import dev.faultline.kubernetes.internal.safety.Watchdog;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -57,7 +57,7 @@ import java.util.stream.Stream;
 final class KubernetesCluster
         implements PodCluster,
                 OutlivesRun,
-                Guarded,
+                HasWatchdog,
                 Guests,
                 ManagedProcesses,
                 InjectsFaults,
@@ -66,13 +66,13 @@ final class KubernetesCluster
 
     private static final Duration LOG_POLL = Duration.ofMillis(250);
 
-    private final Site site;
+    private final SharedNodeContext site;
     private final List<PodNode> nodes = new CopyOnWriteArrayList<>();
     private final PodNetwork network;
-    private final Succession succession;
+    private final PodRebinder succession;
     private final ClusterEvents events;
     private final PodDisks disks;
-    private final Autoscaling autoscaling;
+    private final AutoscalerSampler autoscaling;
 
     /** Whether containers of tools are added to the pods. */
     enum WithTools {
@@ -87,9 +87,14 @@ final class KubernetesCluster
      * @param failingDisks whether the pods get disks that can fail
      */
     KubernetesCluster(
-            Site site, Subject subject, List<Pod> pods, WithTools withTools, boolean failingDisks, Ports ports) {
+            SharedNodeContext site,
+            TestedSystem subject,
+            List<Pod> pods,
+            WithTools withTools,
+            boolean failingDisks,
+            Ports ports) {
         this.site = site;
-        this.autoscaling = new Autoscaling(site, subject);
+        this.autoscaling = new AutoscalerSampler(site, subject);
         boolean tools =
                 withTools == WithTools.YES || (withTools == WithTools.UNLESS_AUTOSCALED && !autoscaling.exists());
         ForeignServices settings = subject.login().apply(site.namespace()::secret);
@@ -116,13 +121,13 @@ final class KubernetesCluster
         if (attached()) {
             data.mark();
         }
-        this.succession = new Succession(site, new Placement(site.pods(), subject), nodes, network);
-        site.namespace().repeat(Succession.POLL, succession::catchUp);
+        this.succession = new PodRebinder(site, new PodAssignment(site.pods(), subject), nodes, network);
+        site.namespace().repeat(PodRebinder.POLL, succession::catchUp);
         if (autoscaling.exists()) {
             autoscaling.count();
-            site.namespace().repeat(Autoscaling.POLL, autoscaling::count);
+            site.namespace().repeat(AutoscalerSampler.POLL, autoscaling::count);
             if (!attached()) {
-                site.namespace().repeat(Autoscaling.POLL, () -> autoscaling.protect(nodes));
+                site.namespace().repeat(AutoscalerSampler.POLL, () -> autoscaling.protect(nodes));
             }
         }
     }
@@ -210,7 +215,7 @@ final class KubernetesCluster
                             node
                                     + " runs another image than before, so its tag has moved and the run injects no more faults");
                 });
-        return succession.during(() -> new AcrossNewPods(
+        return succession.during(() -> new PodReplacementInjection(
                 fault, field, succession, network, site.pods(), nodes, () -> withDisks(fault, field)));
     }
 
@@ -254,7 +259,7 @@ final class KubernetesCluster
                 .orElse(0);
         Injection injection = fault.inject(field);
         return uncertainty > 0 && KubernetesSource.ON_NETWORK.contains(fault.kind())
-                ? new ClockMargin(injection, Duration.ofNanos(uncertainty))
+                ? new ClockMarginInjection(injection, Duration.ofNanos(uncertainty))
                 : injection;
     }
 

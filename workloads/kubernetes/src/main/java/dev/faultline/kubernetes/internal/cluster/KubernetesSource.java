@@ -76,7 +76,7 @@ public final class KubernetesSource implements ProviderSource {
     private final Optional<KubernetesClient> cluster;
     private final ClusterChoice choice;
     private final List<String> allowed;
-    private final Subject subject;
+    private final TestedSystem subject;
     private @Nullable Preflight preflight;
 
     /** The fault kinds that tests will use. Each test passes its kinds to {@link #lacking} before it runs. */
@@ -86,7 +86,7 @@ public final class KubernetesSource implements ProviderSource {
      * @param cluster empty if the user has named none, which only a dry run allows
      * @param allowed what the manifests may have beyond the run's namespace, as {@link ManifestGuard} names it */
     public KubernetesSource(
-            Optional<KubernetesClient> cluster, ClusterChoice choice, List<String> allowed, Subject subject) {
+            Optional<KubernetesClient> cluster, ClusterChoice choice, List<String> allowed, TestedSystem subject) {
         this.cluster = cluster;
         this.choice = choice;
         this.allowed = List.copyOf(allowed);
@@ -107,7 +107,7 @@ public final class KubernetesSource implements ProviderSource {
     }
 
     public List<HasMetadata> manifests() {
-        return subject.installation().objects().apply(choice.namespace().orElse(Subject.SOME_NAMESPACE));
+        return subject.installation().objects().apply(choice.namespace().orElse(TestedSystem.SOME_NAMESPACE));
     }
 
     private KubernetesClient client() {
@@ -167,7 +167,7 @@ public final class KubernetesSource implements ProviderSource {
         if (cluster.isEmpty()) {
             steps.add("Without --context, no API server has checked the objects or your permissions.");
         } else if (choice.namespace().isEmpty()) {
-            List<String> unchecked = ServerValidation.check(client(), manifests(), Subject.SOME_NAMESPACE, chart);
+            List<String> unchecked = ServerValidation.check(client(), manifests(), TestedSystem.SOME_NAMESPACE, chart);
             steps.add("The API server accepts the objects"
                     + (unchecked.isEmpty() ? "." : ", but could not check " + String.join(", ", unchecked) + "."));
         }
@@ -214,7 +214,7 @@ public final class KubernetesSource implements ProviderSource {
         if (choice.namespace().isPresent()) {
             return Preflight.toAttach(client(), choice.namespace().get(), manifests, choice.toolsImage());
         }
-        ManifestGuard.of(cluster, allowed, manifests).check(manifests, Subject.SOME_NAMESPACE);
+        ManifestGuard.of(cluster, allowed, manifests).check(manifests, TestedSystem.SOME_NAMESPACE);
         return cluster.isEmpty() && !thorough
                 ? Preflight.offline(manifests)
                 : Preflight.toDeploy(client(), manifests, choice.toolsImage(), thorough, Clock.system());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Puts the fault-injecting file system over the data volumes of pods. */
-record PodDisks(Site site, Subject subject) {
+record PodDisks(SharedNodeContext site, TestedSystem subject) {
 
     /** Restarts those of these nodes that have a data volume but not yet that file system, and returns them once they are ready. */
     List<PodNode> mount(List<PodNode> nodes) {

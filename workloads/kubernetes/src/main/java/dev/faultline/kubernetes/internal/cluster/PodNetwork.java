@@ -17,7 +17,7 @@ final class PodNetwork {
     private final List<PodNode> nodes;
     private final Clock clock;
     private final ProxiedNetwork proxied;
-    private final ServiceDetours detours;
+    private final ServiceRouteFilters detours;
 
     /** The fingerprint of each node's rules and proxies, taken after the last replacement of a pod. */
     private final Map<String, String> expected = new ConcurrentHashMap<>();
@@ -29,10 +29,10 @@ final class PodNetwork {
     private final Map<String, Long> joinedNanos = new ConcurrentHashMap<>();
 
     /** @param nodes those that get tools */
-    PodNetwork(Site site, List<PodNode> nodes, Ports ports) {
+    PodNetwork(SharedNodeContext site, List<PodNode> nodes, Ports ports) {
         this.nodes = nodes;
         this.clock = site.clock();
-        this.detours = new ServiceDetours(site, nodes);
+        this.detours = new ServiceRouteFilters(site, nodes);
         this.proxied = ProxiedNetwork.install(equip(nodes), site.relay().address(), ports, clock);
         proxied.useDetours(detours);
         noteInstalled(nodes);

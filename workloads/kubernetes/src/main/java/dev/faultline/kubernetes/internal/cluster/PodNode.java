@@ -27,7 +27,7 @@ import java.util.concurrent.TimeoutException;
 
 /** A node of the run. It stays the same while Kubernetes replaces its pod. */
 final class PodNode implements AutoCloseable {
-    private final Site site;
+    private final SharedNodeContext site;
     private final Topology.Member member;
     private final Controller controller;
     private final ContainerLog log;
@@ -37,7 +37,7 @@ final class PodNode implements AutoCloseable {
     private final Pod first;
     private volatile BoundPod bound;
 
-    PodNode(Site site, Topology.Member member, Controller controller, Pod pod, ForeignServices settings) {
+    PodNode(SharedNodeContext site, Topology.Member member, Controller controller, Pod pod, ForeignServices settings) {
         this.site = site;
         this.member = member;
         this.first = pod;
@@ -48,7 +48,7 @@ final class PodNode implements AutoCloseable {
                 member.node(),
                 bound.address(),
                 new PodShell(() -> bound.shell(), () -> bound.endsWhileLimited()),
-                new PodWay(this::entrance, settings),
+                new PodEndpoint(this::entrance, settings),
                 member);
         log.record(pod, !site.namespace().attached());
     }

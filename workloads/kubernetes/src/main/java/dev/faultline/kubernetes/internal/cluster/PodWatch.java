@@ -84,7 +84,7 @@ final class PodWatch implements AutoCloseable {
     }
 
     /** Whether an event is about one of the system's workloads or pods. */
-    boolean concerns(Subject subject, Event event) {
+    boolean concerns(TestedSystem subject, Event event) {
         String name = String.valueOf(event.getInvolvedObject().getName());
         return subject.controllers().keySet().stream().anyMatch(workload -> (name + "-").startsWith(workload + "-"))
                 || named(name).filter(subject::owns).isPresent();

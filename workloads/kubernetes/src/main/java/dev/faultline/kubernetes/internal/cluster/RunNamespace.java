@@ -5,7 +5,7 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.SecretMasks;
 import dev.faultline.kubernetes.internal.safety.Leftovers;
@@ -123,7 +123,7 @@ final class RunNamespace implements AutoCloseable {
 
     /** The values of one of its Secrets. */
     Map<String, String> secret(String secret) {
-        Secret found = Api.ifAllowed(() ->
+        Secret found = ApiRequests.ifAllowed(() ->
                         Optional.ofNullable(client().secrets().withName(secret).get()))
                 .orElseThrow(() -> new RejectedInputException("secret: your user may not get the Secret " + secret
                         + "; grant the role that doctor --role prints"))

@@ -1,7 +1,7 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,7 +35,7 @@ final class Tunnel implements AutoCloseable {
         } catch (IOException e) {
             throw new ProviderException("cannot listen on " + LOOPBACK + ": " + e.getMessage(), e);
         }
-        Daemons.start("faultline-tunnel", this::accept);
+        DaemonThreads.start("faultline-tunnel", this::accept);
     }
 
     InetSocketAddress entrance() {

@@ -7,7 +7,7 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.time.Await;
 import dev.faultline.kubernetes.internal.pods.Images;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
-import dev.faultline.kubernetes.internal.safety.Guarded;
+import dev.faultline.kubernetes.internal.safety.HasWatchdog;
 import dev.faultline.kubernetes.internal.safety.Watchdog;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -43,7 +43,7 @@ abstract class ApiInjection implements Injection {
     ApiInjection(Field field, String method) {
         this.field = field;
         this.cluster = (PodCluster) field.cluster();
-        this.watchdog = ((Guarded) cluster).watchdog();
+        this.watchdog = ((HasWatchdog) cluster).watchdog();
         this.method = method;
         for (String node : cluster.names()) {
             before.put(node, cluster.pod(node).orElseThrow(() -> new IllegalStateException(node + " has no pod")));

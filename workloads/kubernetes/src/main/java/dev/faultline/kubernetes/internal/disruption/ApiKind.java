@@ -12,7 +12,7 @@ import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
-import dev.faultline.kubernetes.internal.safety.Guarded;
+import dev.faultline.kubernetes.internal.safety.HasWatchdog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -126,7 +126,7 @@ interface ApiKind extends FaultKind {
     @Override
     default List<String> restore(Field field) {
         PodCluster cluster = (PodCluster) field.cluster();
-        ((Guarded) cluster).watchdog().undoAll(Set.of("statefulsets", "deployments", "nodes"));
+        ((HasWatchdog) cluster).watchdog().undoAll(Set.of("statefulsets", "deployments", "nodes"));
         cluster.awaitPods(field.system().startsWithin());
         return List.of();
     }

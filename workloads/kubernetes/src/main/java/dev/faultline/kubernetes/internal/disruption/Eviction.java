@@ -1,8 +1,8 @@
 package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.store.internal.Refusals;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.harness.store.internal.RefusedEvictions;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
@@ -36,16 +36,16 @@ class Eviction extends ApiInjection {
 
     private Optional<String> refusal(Pod pod) {
         // The client would repeat a refused request until the budget allows it.
-        Client once = Api.withoutRetries(cluster.client());
+        Client once = ApiRequests.withoutRetries(cluster.client());
         try {
             once.raw(
-                    Api.path(pod) + "/eviction",
+                    ApiRequests.path(pod) + "/eviction",
                     "POST",
                     new EvictionBuilder()
                             .withNewMetadata()
                             .withName(name(pod))
                             .endMetadata()
-                            .withDeleteOptions(Api.only(pod).build())
+                            .withDeleteOptions(ApiRequests.only(pod).build())
                             .build());
             return Optional.empty();
         } catch (KubernetesClientException e) {
@@ -79,7 +79,7 @@ class Eviction extends ApiInjection {
                     "the eviction of " + node + " was refused (" + why + ")"
                             + (stayed ? "" : ", but its pod was REMOVED all the same"));
         });
-        measured(Refusals.EVICTED, evicted.size());
-        measured(Refusals.REFUSED, refused.size());
+        measured(RefusedEvictions.EVICTED, evicted.size());
+        measured(RefusedEvictions.REFUSED, refused.size());
     }
 }

@@ -3,7 +3,7 @@ package dev.faultline.kubernetes.internal.disruption;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
-import dev.faultline.kubernetes.internal.safety.Undo;
+import dev.faultline.kubernetes.internal.safety.UndoPatch;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -56,7 +56,7 @@ public record NodeDrain() implements ApiKind {
     private static final class Drain extends Eviction {
         private final String host;
         private final Resource<Node> resource;
-        private final Undo undo;
+        private final UndoPatch undo;
 
         Drain(Field field, String target) {
             super(field, "the node's state, the answer to each eviction, and the uid of each pod before and after");
@@ -65,7 +65,7 @@ public record NodeDrain() implements ApiKind {
             if (isCordoned()) {
                 throw new IllegalStateException(host + " is cordoned already, and the heal would undo that");
             }
-            undo = Undo.cordon(resource.require());
+            undo = UndoPatch.cordon(resource.require());
             watchdog.record(undo);
             resource.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"unschedulable\": true}}");
             evict(cluster.names().stream()

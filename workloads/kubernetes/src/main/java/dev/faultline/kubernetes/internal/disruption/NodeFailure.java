@@ -3,7 +3,7 @@ package dev.faultline.kubernetes.internal.disruption;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.store.FaultEffect;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
@@ -92,7 +92,7 @@ public record NodeFailure() implements ApiKind {
             }
             try {
                 local.fail(host, stop);
-                Api.delete(cluster.client(), old, true);
+                ApiRequests.delete(cluster.client(), old, true);
                 follow(List.of(node));
             } catch (RuntimeException e) {
                 local.repair();

@@ -2,7 +2,7 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
 import java.util.Set;
 
@@ -44,7 +44,7 @@ public record PodDelete() implements ApiKind {
         Deletion(Field field, Set<String> nodes) {
             super(field, "the uid of each pod before and after");
             this.nodes = nodes;
-            nodes.forEach(node -> Api.delete(cluster.client(), before(node), false));
+            nodes.forEach(node -> ApiRequests.delete(cluster.client(), before(node), false));
             follow(nodes);
         }
 

@@ -2,10 +2,10 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import dev.faultline.kubernetes.internal.safety.ApiFaults;
-import dev.faultline.kubernetes.internal.safety.Undo;
+import dev.faultline.kubernetes.internal.safety.UndoPatch;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
@@ -73,7 +73,7 @@ public record PodScale() implements ApiKind {
 
     private abstract static class Scaling extends ApiInjection {
         final Workload workload;
-        final Undo undo;
+        final UndoPatch undo;
         private final int original;
         private final int changed;
 
@@ -82,7 +82,7 @@ public record PodScale() implements ApiKind {
             workload = new Workload(cluster.client(), cluster.controller(node));
             original = workload.replicas();
             changed = original + by;
-            undo = Undo.replicas(workload.object(), original, changed);
+            undo = UndoPatch.replicas(workload.object(), original, changed);
         }
 
         final void scale() {
@@ -93,7 +93,7 @@ public record PodScale() implements ApiKind {
         /** Asks a Deployment to give up this pod first. */
         final void prefer(Pod pod) {
             if (workload.controller().kind() == Controller.Kind.DEPLOYMENT) {
-                Api.setDeletionCost(cluster.client(), pod, -Integer.MAX_VALUE);
+                ApiRequests.setDeletionCost(cluster.client(), pod, -Integer.MAX_VALUE);
             }
         }
 

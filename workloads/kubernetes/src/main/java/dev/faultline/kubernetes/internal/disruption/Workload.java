@@ -3,7 +3,7 @@ package dev.faultline.kubernetes.internal.disruption;
 import static dev.faultline.harness.internal.JsonMappers.JSON;
 
 import dev.faultline.kubernetes.internal.pods.Controller;
-import dev.faultline.kubernetes.internal.pods.Templates;
+import dev.faultline.kubernetes.internal.pods.PodTemplates;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -30,7 +30,7 @@ public record Workload(KubernetesClient client, Controller controller) {
     }
 
     PodTemplateSpec template() {
-        return Templates.of(object()).orElseThrow();
+        return PodTemplates.of(object()).orElseThrow();
     }
 
     /** Its pods that have not ended, including those that are shutting down. */

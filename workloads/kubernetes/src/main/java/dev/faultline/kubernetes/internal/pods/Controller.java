@@ -36,7 +36,7 @@ public record Controller(Kind kind, String name, String container, LabelSelector
                         "ReplicaSet",
                         (name + "-" + pod.getMetadata().getLabels().get("pod-template-hash"))::equals);
             case PODS ->
-                Selectors.matches(selector, pod) && !hasOwner(pod, "Job", any -> true) && !OwnPods.includes(pod);
+                Selectors.matches(selector, pod) && !hasOwner(pod, "Job", any -> true) && !HarnessPods.includes(pod);
         };
     }
 

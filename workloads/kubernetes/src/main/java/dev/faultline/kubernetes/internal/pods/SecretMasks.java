@@ -36,7 +36,7 @@ public final class SecretMasks {
         Set<String> names = new HashSet<>();
         for (HasMetadata object : objects) {
             names.add(object.getMetadata().getName());
-            Templates.spec(object).stream().flatMap(Templates::containers).forEach(container -> {
+            PodTemplates.spec(object).stream().flatMap(PodTemplates::containers).forEach(container -> {
                 names.addAll(List.of(String.valueOf(container.getImage()).split("[/:@]", -1)));
                 container.getEnv().stream()
                         .filter(variable -> variable.getName() != null && variable.getValue() != null)
@@ -67,7 +67,7 @@ public final class SecretMasks {
             try {
                 values.put(key, new String(Base64.getMimeDecoder().decode(value), StandardCharsets.UTF_8));
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("--system: the key " + key + " of " + Api.title(secret)
+                throw new IllegalArgumentException("--system: the key " + key + " of " + ApiRequests.title(secret)
                         + " must be Base64; put plain text under stringData");
             }
         });
@@ -82,7 +82,7 @@ public final class SecretMasks {
         pods.stream()
                 .flatMap(pod -> usedBy(pod.getSpec()))
                 .distinct()
-                .forEach(name -> Api.ifAllowed(() -> Optional.ofNullable(
+                .forEach(name -> ApiRequests.ifAllowed(() -> Optional.ofNullable(
                                 client.secrets().withName(name).get()))
                         .ifPresentOrElse(found -> found.ifPresent(objects::add), () -> forbidden.add(name)));
         add(objects);
@@ -91,7 +91,7 @@ public final class SecretMasks {
 
     private static Stream<String> usedBy(PodSpec pod) {
         List<@Nullable String> names = new ArrayList<>();
-        Templates.containers(pod).forEach(container -> {
+        PodTemplates.containers(pod).forEach(container -> {
             container
                     .getEnv()
                     .forEach(variable -> Optional.ofNullable(variable.getValueFrom())

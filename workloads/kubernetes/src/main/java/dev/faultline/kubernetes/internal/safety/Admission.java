@@ -3,7 +3,7 @@ package dev.faultline.kubernetes.internal.safety;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
-import dev.faultline.kubernetes.internal.pods.OwnPods;
+import dev.faultline.kubernetes.internal.pods.HarnessPods;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -30,10 +30,10 @@ record Admission(Optional<String> ofPlainPods, Optional<String> ofTools, Optiona
     private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
     static Admission in(KubernetesClient client, String namespace, String image) {
-        Container plain = OwnPods.container(OwnPods.RELAY, image).build();
+        Container plain = HarnessPods.container(HarnessPods.RELAY, image).build();
         Container tools = new ContainerBuilder(plain)
-                .withSecurityContext(
-                        OwnPods.rootWith("NET_ADMIN", "NET_RAW", "SYS_PTRACE").build())
+                .withSecurityContext(HarnessPods.rootWith("NET_ADMIN", "NET_RAW", "SYS_PTRACE")
+                        .build())
                 .build();
         Container privileged = new ContainerBuilder(tools)
                 .editSecurityContext()
@@ -65,7 +65,8 @@ record Admission(Optional<String> ofPlainPods, Optional<String> ofTools, Optiona
                     () -> refusal(
                                     client,
                                     name,
-                                    OwnPods.container(OwnPods.RELAY, image).build())
+                                    HarnessPods.container(HarnessPods.RELAY, image)
+                                            .build())
                             .isEmpty());
             return in(client, name, image);
         } finally {

@@ -4,7 +4,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.InstallOrder;
-import dev.faultline.kubernetes.internal.pods.Templates;
+import dev.faultline.kubernetes.internal.pods.PodTemplates;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -85,8 +85,8 @@ public final class DryRun {
         List<String> warnings = new ArrayList<>();
         for (HasMetadata object : objects) {
             String name = object.getMetadata().getName();
-            List<Integer> declared = Templates.spec(object).stream()
-                    .flatMap(Templates::containers)
+            List<Integer> declared = PodTemplates.spec(object).stream()
+                    .flatMap(PodTemplates::containers)
                     .flatMap(container -> container.getPorts().stream())
                     .map(ContainerPort::getContainerPort)
                     .toList();

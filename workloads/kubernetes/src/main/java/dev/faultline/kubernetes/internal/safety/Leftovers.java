@@ -57,7 +57,7 @@ public final class Leftovers {
 
     private static Optional<String> removeIfDead(KubernetesClient client, Namespace namespace, Clock clock) {
         String name = namespace.getMetadata().getName();
-        Ledger ledger = new Ledger(client, name);
+        UndoLedger ledger = new UndoLedger(client, name);
         Optional<ConfigMap> found = ledger.read();
         Instant created = Instant.parse(namespace.getMetadata().getCreationTimestamp());
         boolean alive = found.map(first -> ledger.isAlive(first, clock))

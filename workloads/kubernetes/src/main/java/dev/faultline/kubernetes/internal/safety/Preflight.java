@@ -4,7 +4,7 @@ import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Clock;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.LocalCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -42,7 +42,7 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
     /** Examines a namespace with running workloads. It changes nothing. */
     public static Preflight toAttach(
             KubernetesClient client, String namespace, List<? extends HasMetadata> workloads, String toolsImage) {
-        Examination found = new Examination(client, namespace, workloads);
+        FindingCollector found = new FindingCollector(client, namespace, workloads);
         if (found.obstacles.isEmpty()) {
             optIn(client, namespace)
                     .ifPresentOrElse(
@@ -62,7 +62,7 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
             String toolsImage,
             boolean thorough,
             Clock clock) {
-        Examination found = new Examination(client, "", manifests);
+        FindingCollector found = new FindingCollector(client, "", manifests);
         if (found.obstacles.isEmpty() && thorough) {
             found.admit(Admission.inNewNamespace(client, toolsImage, clock));
         }
@@ -71,7 +71,8 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
 
     /** What is known of manifests without a cluster. */
     public static Preflight offline(List<? extends HasMetadata> manifests) {
-        return new Preflight(List.of(), Restrictions.of(manifests, false), Restrictions.allowsTools(manifests, false));
+        return new Preflight(
+                List.of(), FaultRestrictions.of(manifests, false), FaultRestrictions.allowsTools(manifests, false));
     }
 
     /** Sends a command's first requests, and explains it in one line if the cluster does not answer them. */
@@ -81,7 +82,7 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
         } catch (KubernetesClientException e) {
             throw new ProviderException(
                     "--context: cannot use the API server at " + client.getMasterUrl() + ": "
-                            + (e.getCode() == 401 ? "it rejects the credentials" : Api.reason(e)),
+                            + (e.getCode() == 401 ? "it rejects the credentials" : ApiRequests.reason(e)),
                     e);
         }
     }
@@ -136,28 +137,28 @@ public record Preflight(List<String> obstacles, Map<String, String> lacking, boo
     }
 
     /** Collects the findings. It begins with the restrictions and RBAC. */
-    private static final class Examination {
+    private static final class FindingCollector {
         private final List<String> obstacles = new ArrayList<>();
         private final Map<String, String> unsupported;
         private boolean allowsTools;
 
-        Examination(KubernetesClient client, String namespace, List<? extends HasMetadata> workloads) {
-            unsupported = new TreeMap<>(Restrictions.of(workloads, !namespace.isEmpty()));
-            allowsTools = Restrictions.allowsTools(workloads, !namespace.isEmpty());
+        FindingCollector(KubernetesClient client, String namespace, List<? extends HasMetadata> workloads) {
+            unsupported = new TreeMap<>(FaultRestrictions.of(workloads, !namespace.isEmpty()));
+            allowsTools = FaultRestrictions.allowsTools(workloads, !namespace.isEmpty());
             workloads.stream()
                     .filter(object -> !namespace.isEmpty())
                     .flatMap(object -> object.getMetadata().getOwnerReferences().stream())
                     .filter(owner -> owner.getKind().equals("StatefulSet"))
                     .map(OwnerReference::getName)
                     .distinct()
-                    .flatMap(name -> Api.ifAllowed(() -> Stream.ofNullable(client.apps()
+                    .flatMap(name -> ApiRequests.ifAllowed(() -> Stream.ofNullable(client.apps()
                                     .statefulSets()
                                     .inNamespace(namespace)
                                     .withName(name)
                                     .get()))
                             .orElseGet(Stream::empty))
-                    .forEach(set -> Restrictions.pendingUpdate(set).forEach(unsupported::putIfAbsent));
-            LocalCluster.obstacleToFailures(client, Restrictions.pods(workloads))
+                    .forEach(set -> FaultRestrictions.pendingUpdate(set).forEach(unsupported::putIfAbsent));
+            LocalCluster.obstacleToFailures(client, FaultRestrictions.pods(workloads))
                     .ifPresent(reason -> unsupported.putIfAbsent(ApiFaults.NODE_FAILURE, reason));
             List<Permission> needed = Permission.needed(!namespace.isEmpty()).stream()
                     .filter(permission -> permission.purpose().isEmpty())

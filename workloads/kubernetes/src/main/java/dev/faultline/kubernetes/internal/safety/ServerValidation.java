@@ -1,7 +1,7 @@
 package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.checkers.internal.BadInputException;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -22,7 +22,7 @@ public final class ServerValidation {
     }
 
     public static String refusal(HasMetadata object, KubernetesClientException answer) {
-        return "--system: the cluster refuses " + Api.title(object) + ": " + Api.reason(answer)
+        return "--system: the cluster refuses " + ApiRequests.title(object) + ": " + ApiRequests.reason(answer)
                 + "; correct that in the manifests or in the chart's values";
     }
 
@@ -37,7 +37,7 @@ public final class ServerValidation {
         List<String> unchecked = new ArrayList<>();
         for (HasMetadata object : objects) {
             if (ManifestGuard.definition(object, objects).isPresent()) {
-                unchecked.add(Api.title(object));
+                unchecked.add(ApiRequests.title(object));
                 continue;
             }
             HasMetadata copy = client.getKubernetesSerialization().clone(object);
@@ -52,7 +52,7 @@ public final class ServerValidation {
                 }
                 // A name that is in use matters only outside the new namespace.
                 if (e.getCode() != 409 || !NAMESPACE.equals(copy.getMetadata().getNamespace())) {
-                    unchecked.add(Api.title(object));
+                    unchecked.add(ApiRequests.title(object));
                 }
             }
         }

@@ -2,7 +2,7 @@ package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -41,17 +41,17 @@ public final class Watchdog implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
     private final KubernetesClient client;
-    private final Ledger ledger;
+    private final UndoLedger ledger;
     private final WatchdogObjects objects;
     private final String uid;
     private final AtomicLong beats = new AtomicLong();
-    private final Map<Undo, String> keys = new HashMap<>();
+    private final Map<UndoPatch, String> keys = new HashMap<>();
     private final Set<String> granted = new HashSet<>();
     private final ScheduledExecutorService heart =
-            Executors.newSingleThreadScheduledExecutor(task -> Daemons.create("watchdog-heartbeat", task));
+            Executors.newSingleThreadScheduledExecutor(task -> DaemonThreads.create("watchdog-heartbeat", task));
     private int recorded;
 
-    private Watchdog(Ledger ledger, ConfigMap created) {
+    private Watchdog(UndoLedger ledger, ConfigMap created) {
         this.client = ledger.client();
         this.ledger = ledger;
         this.objects = new WatchdogObjects(created);
@@ -73,10 +73,10 @@ public final class Watchdog implements AutoCloseable {
             List<String> pullSecrets,
             Consumer<OwnerReference> prepare,
             Clock clock) {
-        Ledger ledger = new Ledger(client, namespace);
+        UndoLedger ledger = new UndoLedger(client, namespace);
         ledger.read().ifPresent(earlier -> {
             if (ledger.isAlive(earlier, clock)) {
-                throw inUse(namespace, "the run " + Ledger.run(earlier));
+                throw inUse(namespace, "the run " + UndoLedger.run(earlier));
             }
             ledger.read().filter(now -> isSame(now, earlier)).ifPresent(ledger::settle);
         });
@@ -131,7 +131,7 @@ public final class Watchdog implements AutoCloseable {
 
     private void beat() {
         try {
-            ledger.write(uid, null, Ledger.HEARTBEAT, Long.toString(beats.incrementAndGet()));
+            ledger.write(uid, null, UndoLedger.HEARTBEAT, Long.toString(beats.incrementAndGet()));
         } catch (RuntimeException e) {
             if (!heart.isShutdown()) {
                 LOG.warn("a heartbeat did not reach the watchdog: {}", e.getMessage());
@@ -153,7 +153,7 @@ public final class Watchdog implements AutoCloseable {
     }
 
     private boolean isWatching() {
-        return own().map(Ledger::state).filter(Ledger.WATCHING::equals).isPresent();
+        return own().map(UndoLedger::state).filter(UndoLedger.WATCHING::equals).isPresent();
     }
 
     /**
@@ -161,14 +161,15 @@ public final class Watchdog implements AutoCloseable {
      *
      * @throws IllegalStateException if the watchdog no longer watches; the change must then not be made
      */
-    public synchronized void record(Undo undo) {
-        String key = keys.computeIfAbsent(undo, any -> String.format(Locale.ROOT, "%s%06d", Ledger.UNDO, ++recorded));
+    public synchronized void record(UndoPatch undo) {
+        String key =
+                keys.computeIfAbsent(undo, any -> String.format(Locale.ROOT, "%s%06d", UndoLedger.UNDO, ++recorded));
         try {
             if (!granted.contains(undo.path())) {
                 create(grant(undo));
                 granted.add(undo.path());
             }
-            ledger.write(uid, Ledger.WATCHING, key, undo.encode());
+            ledger.write(uid, UndoLedger.WATCHING, key, undo.encode());
         } catch (KubernetesClientException e) {
             keys.remove(undo);
             requireWatching();
@@ -176,7 +177,7 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    private List<HasMetadata> grant(Undo undo) {
+    private List<HasMetadata> grant(UndoPatch undo) {
         return undo.isIn(ledger.namespace())
                 ? objects.grant(undo, recorded)
                 : objects.grantClusterWide(
@@ -186,13 +187,13 @@ public final class Watchdog implements AutoCloseable {
     }
 
     /** Takes back a recorded change, and removes its record. */
-    public void undo(Undo undo) {
+    public void undo(UndoPatch undo) {
         undo.apply(client);
         forget(undo);
     }
 
     /** Removes the record of a change that was taken back in another way. */
-    public synchronized void forget(Undo undo) {
+    public synchronized void forget(UndoPatch undo) {
         String key = keys.get(undo);
         if (key != null) {
             ledger.write(uid, null, key, null);

@@ -1,7 +1,7 @@
 package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.harness.internal.Resources;
-import dev.faultline.kubernetes.internal.pods.OwnPods;
+import dev.faultline.kubernetes.internal.pods.HarnessPods;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -32,21 +32,21 @@ record WatchdogObjects(ConfigMap ledger) {
      * objects.
      */
     String name() {
-        return Ledger.NAME + "-" + ledger.getMetadata().getUid().substring(0, 8);
+        return UndoLedger.NAME + "-" + ledger.getMetadata().getUid().substring(0, 8);
     }
 
     List<HasMetadata> account() {
-        List<HasMetadata> role = role(name(), patching("", "configmaps", Ledger.NAME));
+        List<HasMetadata> role = role(name(), patching("", "configmaps", UndoLedger.NAME));
         return List.of(new ServiceAccountBuilder().withMetadata(owned(name())).build(), role.get(0), role.get(1));
     }
 
     /** The Role and its binding that let the watchdog send an undo record. */
-    List<HasMetadata> grant(Undo undo, int number) {
+    List<HasMetadata> grant(UndoPatch undo, int number) {
         return role(name() + "-" + number, patching(undo.group(), undo.resource(), undo.name()));
     }
 
     /** As {@link #grant}, for a node. Only a cluster-wide object can own these, so the namespace does. */
-    List<HasMetadata> grantClusterWide(Undo undo, int number, HasMetadata namespace) {
+    List<HasMetadata> grantClusterWide(UndoPatch undo, int number, HasMetadata namespace) {
         ObjectMeta meta = new ObjectMetaBuilder()
                 .withName(name() + "-" + number)
                 .withOwnerReferences(reference(namespace))
@@ -65,7 +65,7 @@ record WatchdogObjects(ConfigMap ledger) {
 
     /** A Job, so that the watchdog comes back after an eviction. */
     Job job(KubernetesClient client, String image, List<String> pullSecrets, String ledgerPath) {
-        Container container = OwnPods.container(OwnPods.WATCHDOG, image)
+        Container container = HarnessPods.container(HarnessPods.WATCHDOG, image)
                 .withCommand("bash", "-c", script(), "watchdog", ledgerPath, "" + Watchdog.SILENCE.toSeconds())
                 .build();
         return new JobBuilder()
@@ -74,9 +74,9 @@ record WatchdogObjects(ConfigMap ledger) {
                 .withBackoffLimit(1000)
                 .withNewTemplate()
                 .withNewMetadata()
-                .addToLabels(OwnPods.ROLE, OwnPods.WATCHDOG)
+                .addToLabels(HarnessPods.ROLE, HarnessPods.WATCHDOG)
                 .endMetadata()
-                .withSpec(OwnPods.spec(client, container, pullSecrets)
+                .withSpec(HarnessPods.spec(client, container, pullSecrets)
                         .withServiceAccountName(name())
                         .withRestartPolicy("OnFailure")
                         .build())

@@ -1,7 +1,7 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.kubernetes.internal.pods.DataVolumes;
-import dev.faultline.kubernetes.internal.pods.Templates;
+import dev.faultline.kubernetes.internal.pods.PodTemplates;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class DataMounts {
 
     /** A volume that the pod template does not list comes from a StatefulSet's claim template. */
     private static boolean isOfOnePod(PodSet set, String name) {
-        PodSpec pod = Templates.spec(set.object()).orElseThrow();
+        PodSpec pod = PodTemplates.spec(set.object()).orElseThrow();
         return pod.getVolumes().stream()
                 .filter(volume -> name.equals(volume.getName()))
                 .allMatch(volume -> volume.getEmptyDir() != null

@@ -3,7 +3,7 @@ package dev.faultline.kubernetes.internal.system;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.ShortProcess;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import io.fabric8.kubernetes.api.model.GroupVersionForDiscovery;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -47,7 +47,7 @@ final class Helm {
 
     private static String kinds(KubernetesClient client, String version) {
         try {
-            return Stream.ofNullable(Api.withoutRetries(client).getApiResources(version))
+            return Stream.ofNullable(ApiRequests.withoutRetries(client).getApiResources(version))
                     .flatMap(list -> list.getResources().stream())
                     .filter(resource -> !resource.getName().contains("/"))
                     .map(resource -> "," + version + "/" + resource.getKind())
@@ -62,7 +62,7 @@ final class Helm {
         List<String> command = new ArrayList<>(List.of(
                 "helm",
                 "template",
-                Description.nameOf(chart),
+                SystemDescription.nameOf(chart),
                 chart.toAbsolutePath().toString(),
                 "--namespace",
                 namespace,

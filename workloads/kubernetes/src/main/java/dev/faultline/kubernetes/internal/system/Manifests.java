@@ -1,7 +1,7 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.compose.yaml.WrittenText;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.InstallOrder;
 import dev.faultline.kubernetes.internal.pods.SecretMasks;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -48,7 +48,7 @@ public final class Manifests {
                         && object.getKind().matches("StatefulSet|Deployment"))
                 .findFirst()
                 .ifPresent(old -> {
-                    throw new IllegalArgumentException("--system: " + Api.title(old) + " has the apiVersion "
+                    throw new IllegalArgumentException("--system: " + ApiRequests.title(old) + " has the apiVersion "
                             + old.getApiVersion() + ", which Kubernetes has removed; use apps/v1");
                 });
         SecretMasks.add(objects);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.kubernetes.internal.pods.Controller;
-import dev.faultline.kubernetes.internal.pods.Templates;
+import dev.faultline.kubernetes.internal.pods.PodTemplates;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -72,7 +72,7 @@ record PodSet(
     private static PodSet of(
             HasMetadata object, Controller.Kind kind, @Nullable LabelSelector selector, int replicas, int first) {
         String name = object.getMetadata().getName();
-        Optional<PodTemplateSpec> template = Templates.of(object);
+        Optional<PodTemplateSpec> template = PodTemplates.of(object);
         Optional<String> chosen = template.map(PodTemplateSpec::getMetadata)
                 .map(metadata -> metadata.getAnnotations().get(Controller.DEFAULT_CONTAINER));
         List<Container> containers = template.map(PodTemplateSpec::getSpec)

@@ -1,7 +1,7 @@
 package dev.faultline.kubernetes.internal.system;
 
-import dev.faultline.kubernetes.internal.cluster.Autoscaling;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.cluster.AutoscalerSampler;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.Controller;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -51,7 +51,7 @@ record RunningObjects(KubernetesClient client, String namespace) {
     }
 
     List<HorizontalPodAutoscaler> autoscalers() {
-        return read("autoscalers", () -> Autoscaling.autoscalers(client, namespace));
+        return read("autoscalers", () -> AutoscalerSampler.autoscalers(client, namespace));
     }
 
     private <T> T read(String what, Supplier<T> request) {
@@ -59,7 +59,8 @@ record RunningObjects(KubernetesClient client, String namespace) {
             return request.get();
         } catch (KubernetesClientException e) {
             throw new IllegalArgumentException(
-                    "--system: cannot read " + what + " from " + client.getMasterUrl() + ": " + Api.reason(e), e);
+                    "--system: cannot read " + what + " from " + client.getMasterUrl() + ": " + ApiRequests.reason(e),
+                    e);
         }
     }
 }

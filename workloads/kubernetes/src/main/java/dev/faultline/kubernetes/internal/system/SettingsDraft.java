@@ -1,13 +1,13 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.compose.ForeignServices;
-import dev.faultline.compose.internal.init.Observer;
+import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.internal.init.UnclearStackException;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.internal.cluster.Subject;
-import dev.faultline.kubernetes.internal.pods.Api;
+import dev.faultline.kubernetes.internal.cluster.TestedSystem;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.safety.Contexts;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -62,17 +62,17 @@ public final class SettingsDraft {
     private final Project project;
     private final List<HasMetadata> objects;
     private final List<PodSet> sets;
-    private final AsCompose compose;
+    private final ComposeConverter compose;
 
     private SettingsDraft(Path path, List<Path> values, List<String> capabilities) {
         this.path = path;
         this.values = values;
-        this.project = Description.project(path, Map.of());
-        this.objects = Manifests.read(path, values, capabilities, Subject.SOME_NAMESPACE);
+        this.project = SystemDescription.project(path, Map.of());
+        this.objects = Manifests.read(path, values, capabilities, TestedSystem.SOME_NAMESPACE);
         this.sets = PodSet.among(objects).stream()
                 .filter(set -> !set.outline().replicas().isEmpty())
                 .toList();
-        this.compose = new AsCompose(objects, sets);
+        this.compose = new ComposeConverter(objects, sets);
     }
 
     /** Whether the path is a manifest, a directory or a packed chart, and so is no Compose file. */
@@ -123,7 +123,7 @@ public final class SettingsDraft {
                 .filter(GenericKubernetesResource.class::isInstance)
                 .findFirst()
                 .map(custom -> FOR_OPERATOR.formatted(
-                        Api.title(custom), custom.getMetadata().getName()))
+                        ApiRequests.title(custom), custom.getMetadata().getName()))
                 .map(this::withSubject)
                 .orElseThrow(this::noWorkloads);
     }
@@ -192,7 +192,7 @@ public final class SettingsDraft {
     /** The settings that {@code init --observe} writes, and the system that it deploys in order to do so. */
     public static final class Observed {
         private final SettingsDraft draft;
-        private final Observer observer;
+        private final StackObserver observer;
         private final SystemUnderTest candidate;
 
         /** @param paths the user's candidates for the client's request */
@@ -206,8 +206,8 @@ public final class SettingsDraft {
             }
             observer = ForeignServices.observer(draft.compose.text(), draft.compose.copyable(), draft.project, paths);
             Setting section = ForeignServices.parse(observer.trial(true), path.toString(), draft.project);
-            candidate = request.build(client ->
-                    Description.ofFiles(path, request.values(), capabilities, Optional.of(section), draft.project));
+            candidate = request.build(client -> SystemDescription.ofFiles(
+                    path, request.values(), capabilities, Optional.of(section), draft.project));
             Map<String, String> unsupported =
                     candidate.ownProvider().orElseThrow().lacking(List.of("pause", "kill"));
             Stream.of("pause", "kill")
@@ -219,7 +219,7 @@ public final class SettingsDraft {
                     });
         }
 
-        public Observer observer() {
+        public StackObserver observer() {
             return observer;
         }
 

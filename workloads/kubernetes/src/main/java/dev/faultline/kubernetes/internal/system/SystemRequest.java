@@ -36,10 +36,10 @@ public record SystemRequest(
         return build(this::describe);
     }
 
-    SystemUnderTest build(Function<Optional<KubernetesClient>, Description> describe) {
+    SystemUnderTest build(Function<Optional<KubernetesClient>, SystemDescription> describe) {
         try {
             Optional<KubernetesClient> client = choice.context().map(any -> Contexts.client(choice));
-            Description description = describe.apply(client);
+            SystemDescription description = describe.apply(client);
             return description
                     .builder(word)
                     .startsWithin(description.subject().startsWithin())
@@ -50,10 +50,10 @@ public record SystemRequest(
         }
     }
 
-    private Description describe(Optional<KubernetesClient> client) {
+    private SystemDescription describe(Optional<KubernetesClient> client) {
         Optional<String> namespace = choice.namespace();
         boolean running =
-                Description.namesRunning(system) && (namespace.isPresent() || Files.notExists(Path.of(system)));
+                SystemDescription.namesRunning(system) && (namespace.isPresent() || Files.notExists(Path.of(system)));
         if (running != namespace.isPresent()) {
             throw new IllegalArgumentException(
                     running
@@ -64,13 +64,13 @@ public record SystemRequest(
             throw new IllegalArgumentException("--values: applies only to a Helm chart, not to " + system);
         }
         return running
-                ? Description.ofRunning(
+                ? SystemDescription.ofRunning(
                         client.orElseThrow(Contexts::missing),
                         namespace.orElseThrow(),
                         system,
                         settings,
                         System.getenv())
-                : Description.ofFiles(Path.of(system), values, capabilities(client), settings, System.getenv());
+                : SystemDescription.ofFiles(Path.of(system), values, capabilities(client), settings, System.getenv());
     }
 
     List<String> capabilities(Optional<KubernetesClient> client) {

@@ -56,7 +56,7 @@ class BoundPodTest {
                         new KubernetesClientBuilder().withConfig(config).build();
                 RunNamespace namespace = new RunNamespace(client, choice, "run", Clock.system());
                 PodWatch pods = new PodWatch(namespace)) {
-            Site site = new Site(namespace, pods, null, null, null);
+            SharedNodeContext site = new SharedNodeContext(namespace, pods, null, null, null);
             BoundPod open = new BoundPod(site, pods.all().get(0), controller);
             BoundPod closed = new BoundPod(site, pods.all().get(0), controller);
             closed.close();

@@ -50,10 +50,12 @@ class ClockOffsetTest {
             }
         };
 
-        assertThat(new ClockMargin(proved, Duration.ofMillis(25)).evidence())
+        assertThat(new ClockMarginInjection(proved, Duration.ofMillis(25)).evidence())
                 .extracting(Evidence::proved, Evidence::fromNanos, Evidence::toNanos)
                 .containsExactly(true, 25_000_000L, 975_000_000L);
-        assertThat(new ClockMargin(proved, Duration.ofMillis(26)).evidence().proved())
+        assertThat(new ClockMarginInjection(proved, Duration.ofMillis(26))
+                        .evidence()
+                        .proved())
                 .isFalse();
     }
 

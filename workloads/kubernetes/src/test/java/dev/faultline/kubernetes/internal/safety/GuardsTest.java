@@ -85,30 +85,32 @@ class GuardsTest {
 
     @Test
     void attachingRefusesWhatCouldLoseData() {
-        assertThat(Restrictions.of(workload("StatefulSet", "", "", ""), false)).isEmpty();
-        assertThat(Restrictions.of(workload("StatefulSet", "", "", ""), true))
+        assertThat(FaultRestrictions.of(workload("StatefulSet", "", "", ""), false))
+                .isEmpty();
+        assertThat(FaultRestrictions.of(workload("StatefulSet", "", "", ""), true))
                 .containsOnlyKeys("disk", "upgrade", "rollout-upgrade", "node-drain", "node-failure", "pod-scale");
-        assertThat(Restrictions.of(workload("Deployment", "", "", ""), true))
+        assertThat(FaultRestrictions.of(workload("Deployment", "", "", ""), true))
                 .containsOnlyKeys("disk", "upgrade", "rollout-upgrade", "node-drain", "node-failure");
     }
 
     @Test
     void anAttachedPodWithAnEmptyDirIsNotReplacedUnlessItsOwnerAgrees() {
         String volumes = "volumes: [{name: tmp, emptyDir: {}}, {name: data, emptyDir: {}}]";
-        String disposable = "annotations: {" + Restrictions.DISPOSABLE + ": '%s'}";
+        String disposable = "annotations: {" + FaultRestrictions.DISPOSABLE + ": '%s'}";
         Map<String, String> refused =
-                Restrictions.of(workload("Deployment", disposable.formatted("tmp"), "", volumes), true);
+                FaultRestrictions.of(workload("Deployment", disposable.formatted("tmp"), "", volumes), true);
         assertThat(refused).containsKeys("pod-evict", "rollout-restart", "pod-scale");
         assertThat(refused.get("pod-delete")).contains("deployment/db would lose its emptyDir volume data");
-        assertThat(Restrictions.of(workload("Deployment", disposable.formatted("tmp, data"), "", volumes), true))
+        assertThat(FaultRestrictions.of(workload("Deployment", disposable.formatted("tmp, data"), "", volumes), true))
                 .doesNotContainKey("pod-delete");
-        assertThat(Restrictions.of(workload("Deployment", "", "", volumes), false))
+        assertThat(FaultRestrictions.of(workload("Deployment", "", "", volumes), false))
                 .isEmpty();
     }
 
     @Test
     void anAttachedPodWithAnEphemeralVolumeIsNotReplaced() {
-        assertThat(Restrictions.of(workload("StatefulSet", "", "", "volumes: [{name: data, ephemeral: {}}]"), true))
+        assertThat(FaultRestrictions.of(
+                        workload("StatefulSet", "", "", "volumes: [{name: data, ephemeral: {}}]"), true))
                 .containsKey("pod-evict")
                 .hasEntrySatisfying("pod-delete", why -> assertThat(why).contains("ephemeral volume data"));
     }
@@ -121,9 +123,10 @@ class GuardsTest {
                 "observedGeneration: 2",
                 "observedGeneration: 2, updatedReplicas: 2",
                 "observedGeneration: 1, updatedReplicas: 3")) {
-            assertThat(Restrictions.of(objects(set.formatted(pending)), true)).containsKeys("pod-delete", "pod-evict");
+            assertThat(FaultRestrictions.of(objects(set.formatted(pending)), true))
+                    .containsKeys("pod-delete", "pod-evict");
         }
-        assertThat(Restrictions.of(objects(set.formatted("observedGeneration: 2, updatedReplicas: 3")), true))
+        assertThat(FaultRestrictions.of(objects(set.formatted("observedGeneration: 2, updatedReplicas: 3")), true))
                 .doesNotContainKeys("pod-delete", "pod-evict");
     }
 
@@ -132,7 +135,7 @@ class GuardsTest {
         List<HasMetadata> pod = objects(
                 "---\n{apiVersion: v1, kind: Pod, metadata: {name: db, ownerReferences: [{kind: Cluster}]}, spec: {}}");
 
-        assertThat(Restrictions.of(pod, true))
+        assertThat(FaultRestrictions.of(pod, true))
                 .containsKeys("kill", "restart")
                 .doesNotContainKeys("pod-delete", "pause");
     }
@@ -141,10 +144,10 @@ class GuardsTest {
     void aLivenessProbeCouldPullAMovedTagUnderAnyFault() {
         String pod = "containers: [{image: 'db:1', imagePullPolicy: Always%s}]";
 
-        assertThat(Restrictions.of(workload("Deployment", "", "", pod.formatted("")), true))
+        assertThat(FaultRestrictions.of(workload("Deployment", "", "", pod.formatted("")), true))
                 .containsKey("pressure")
                 .doesNotContainKey("pause");
-        assertThat(Restrictions.of(
+        assertThat(FaultRestrictions.of(
                         workload("Deployment", "", "", pod.formatted(", livenessProbe: {periodSeconds: 1}")), true))
                 .containsKey("pause");
     }
@@ -152,7 +155,7 @@ class GuardsTest {
     @Test
     void aPodThatSharesNamespacesWithItsNodeGetsNoFaultInside() {
         for (String setting : List.of("hostNetwork: true", "hostPID: true")) {
-            assertThat(Restrictions.of(workload("Deployment", "", "", setting), false))
+            assertThat(FaultRestrictions.of(workload("Deployment", "", "", setting), false))
                     .containsKeys("partition", "kill", "clock")
                     .doesNotContainKey("pod-delete");
         }
@@ -169,26 +172,26 @@ class GuardsTest {
     void anAttachedPodIsNotRestartedIfItsTagMayHaveMoved(String image, String policy, boolean kill, boolean deletion) {
         String pod = "containers: [{image: '" + image + "', imagePullPolicy: " + policy + "}]";
 
-        Map<String, String> refused = Restrictions.of(workload("Deployment", "", "", pod), true);
+        Map<String, String> refused = FaultRestrictions.of(workload("Deployment", "", "", pod), true);
 
         assertThat(List.of(refused.containsKey("kill"), refused.containsKey("pod-delete")))
                 .containsExactly(kill, deletion);
-        assertThat(Restrictions.of(
-                        workload("Deployment", "annotations: {" + Restrictions.FIXED_TAGS + ": 'true'}", "", pod),
+        assertThat(FaultRestrictions.of(
+                        workload("Deployment", "annotations: {" + FaultRestrictions.FIXED_TAGS + ": 'true'}", "", pod),
                         true))
                 .doesNotContainKeys("kill", "pod-delete");
     }
 
     @Test
     void anAttachedPodWithoutAnOwnerIsNotDeleted() {
-        assertThat(Restrictions.of(objects("apiVersion: v1\nkind: Pod\nmetadata: {name: db}\nspec: {}"), true)
+        assertThat(FaultRestrictions.of(objects("apiVersion: v1\nkind: Pod\nmetadata: {name: db}\nspec: {}"), true)
                         .get("pod-delete"))
                 .contains("has no owner");
     }
 
     @Test
     void aPortOfTheProbeIsRefusedByNumber() {
-        assertThat(Restrictions.of(
+        assertThat(FaultRestrictions.of(
                                 workload("Deployment", "", "", "containers: [{ports: [{containerPort: 7471}]}]"), false)
                         .get("partition"))
                 .contains("declares the port 7471");
@@ -196,7 +199,8 @@ class GuardsTest {
 
     @Test
     void aCountThatSomethingElseHasChangedIsLeftAlone() {
-        Undo undo = Undo.replicas(workload("StatefulSet", "uid: u1", "", "").get(0), 3, 2);
+        UndoPatch undo =
+                UndoPatch.replicas(workload("StatefulSet", "uid: u1", "", "").get(0), 3, 2);
         BiPredicate<String, Integer> concerns = (uid, replicas) -> undo.concerns(YAML.convertValue(
                 workload("StatefulSet", "uid: " + uid, "replicas: " + replicas, "")
                         .get(0),
@@ -212,7 +216,7 @@ class GuardsTest {
                 workload("Deployment", "", "paused: true", ""),
                 workload("StatefulSet", "", "updateStrategy: {type: OnDelete}", ""),
                 workload("StatefulSet", "", "updateStrategy: {rollingUpdate: {partition: 1}}", ""))) {
-            assertThat(Restrictions.of(stuck, false)).containsOnlyKeys("rollout-restart", "rollout-upgrade");
+            assertThat(FaultRestrictions.of(stuck, false)).containsOnlyKeys("rollout-restart", "rollout-upgrade");
         }
     }
 
@@ -231,13 +235,13 @@ class GuardsTest {
 
     @Test
     void aStoredUndoRecordIsReadBackAndCannotLeaveItsNamespace() {
-        Undo undo = Undo.replicas(
+        UndoPatch undo = UndoPatch.replicas(
                 workload("StatefulSet", "namespace: shop, uid: u1", "", "").get(0), 3, 2);
-        assertThat(Undo.decode(undo.encode())).isEqualTo(undo);
+        assertThat(UndoPatch.decode(undo.encode())).isEqualTo(undo);
         assertThat(undo.path()).isEqualTo("/apis/apps/v1/namespaces/shop/statefulsets/db");
         assertThat(undo.isIn("shop")).isTrue();
         assertThat(undo.isIn("sho")).isFalse();
-        assertThat(new Undo("", undo.path() + "/../../../bank/statefulsets/db", "[]").isIn("shop"))
+        assertThat(new UndoPatch("", undo.path() + "/../../../bank/statefulsets/db", "[]").isIn("shop"))
                 .isFalse();
     }
 }

@@ -2,7 +2,7 @@ package dev.faultline.kubernetes.internal.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.kubernetes.internal.cluster.Subject;
+import dev.faultline.kubernetes.internal.cluster.TestedSystem;
 import dev.faultline.kubernetes.internal.safety.DryRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,9 +61,9 @@ class DraftPortsTest {
     }
 
     private List<String> warnings() {
-        Subject subject = Description.ofFiles(folder, List.of(), List.of(), Optional.empty(), Map.of())
+        TestedSystem subject = SystemDescription.ofFiles(folder, List.of(), List.of(), Optional.empty(), Map.of())
                 .subject();
         return DryRun.undeclaredPorts(
-                subject.installation().objects().apply(Subject.SOME_NAMESPACE), subject.members());
+                subject.installation().objects().apply(TestedSystem.SOME_NAMESPACE), subject.members());
     }
 }

@@ -6,9 +6,9 @@ import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
 import dev.faultline.node.internal.sharded.data.Key;
 import dev.faultline.node.internal.sharded.data.Key.Table;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
 import dev.faultline.node.internal.sharded.data.Request;
-import dev.faultline.node.internal.sharded.data.Span;
 import dev.faultline.node.internal.sharded.data.Versioned;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
 final class BufferedTransaction implements Transactions.Transaction {
 
     private final RouterConnection router;
-    private final List<Span> spansRead = new ArrayList<>();
+    private final List<KeySpan> spansRead = new ArrayList<>();
     private final SortedMap<Key, Versioned> seen = new TreeMap<>();
     private final SortedMap<Key, List<Long>> writes = new TreeMap<>();
 
@@ -70,14 +70,14 @@ final class BufferedTransaction implements Transactions.Transaction {
 
     @Override
     public List<Row> rowsByKey(long from, long to) throws Exception {
-        return scan(new Span(Table.ROW, from, to), writes).entrySet().stream()
+        return scan(new KeySpan(Table.ROW, from, to), writes).entrySet().stream()
                 .map(row -> new Row(row.getKey().id(), row.getValue().get(0)))
                 .toList();
     }
 
     @Override
     public List<Row> rowsByValue(long from, long to) throws Exception {
-        return scan(new Span(Table.INDEX, from, to), indexUpdates()).keySet().stream()
+        return scan(new KeySpan(Table.INDEX, from, to), indexUpdates()).keySet().stream()
                 .map(entry -> new Row(entry.sub(), entry.id()))
                 .toList();
     }
@@ -92,7 +92,7 @@ final class BufferedTransaction implements Transactions.Transaction {
 
     /** For each written row, the entry of its old value is deleted and one for its new value is added. */
     private SortedMap<Key, List<Long>> indexUpdates() throws Exception {
-        SortedMap<Key, List<Long>> rows = new Span(Table.ROW, Long.MIN_VALUE, Long.MAX_VALUE).of(writes);
+        SortedMap<Key, List<Long>> rows = new KeySpan(Table.ROW, Long.MIN_VALUE, Long.MAX_VALUE).of(writes);
         fetchKeys(rows.keySet());
         SortedMap<Key, List<Long>> entries = new TreeMap<>();
         rows.forEach((row, values) -> {
@@ -103,7 +103,7 @@ final class BufferedTransaction implements Transactions.Transaction {
     }
 
     /** The records that exist in a span after this transaction's own writes. */
-    private SortedMap<Key, List<Long>> scan(Span span, SortedMap<Key, List<Long>> own) throws Exception {
+    private SortedMap<Key, List<Long>> scan(KeySpan span, SortedMap<Key, List<Long>> own) throws Exception {
         fetch(List.of(span));
         SortedMap<Key, List<Long>> records = new TreeMap<>();
         span.of(seen).forEach((key, record) -> records.put(key, record.values()));
@@ -113,17 +113,17 @@ final class BufferedTransaction implements Transactions.Transaction {
     }
 
     private void fetchKeys(Collection<Key> keys) throws Exception {
-        List<Span> unread = new ArrayList<>();
+        List<KeySpan> unread = new ArrayList<>();
         for (Key key : keys) {
             if (!wasRead(key)) {
-                unread.add(Span.of(key));
+                unread.add(KeySpan.of(key));
             }
         }
         fetch(unread);
     }
 
     /** What was first read of a key stays, even its absence. If the key has changed since then, the commit will fail. */
-    private void fetch(List<Span> spans) throws Exception {
+    private void fetch(List<KeySpan> spans) throws Exception {
         if (!spans.isEmpty()) {
             router.call(new Request.Query(spans), Answer.Records.class)
                     .records()
@@ -137,7 +137,7 @@ final class BufferedTransaction implements Transactions.Transaction {
     }
 
     private boolean wasRead(Key key) {
-        return Span.anyContains(spansRead, key);
+        return KeySpan.anyContains(spansRead, key);
     }
 
     private List<Long> stored(Key key) {

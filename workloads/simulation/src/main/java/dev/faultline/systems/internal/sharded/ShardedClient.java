@@ -8,9 +8,9 @@ import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Answer.Outcome;
 import dev.faultline.node.internal.sharded.data.Key;
 import dev.faultline.node.internal.sharded.data.Key.Table;
+import dev.faultline.node.internal.sharded.data.KeySpan;
 import dev.faultline.node.internal.sharded.data.ReadWriteSet;
 import dev.faultline.node.internal.sharded.data.Request;
-import dev.faultline.node.internal.sharded.data.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -89,7 +89,7 @@ final class ShardedClient implements Transactions, AtomicCommits, Sagas {
     @Override
     public Map<Long, Map<Long, Long>> effects(long keys) throws Exception {
         Map<Long, Map<Long, Long>> counters = new TreeMap<>();
-        router.call(new Request.Query(List.of(new Span(Table.COUNTER, 0, keys))), Answer.Records.class)
+        router.call(new Request.Query(List.of(new KeySpan(Table.COUNTER, 0, keys))), Answer.Records.class)
                 .records()
                 .forEach((key, counter) -> counters.computeIfAbsent(key.id(), id -> new TreeMap<>())
                         .put(key.sub(), counter.number()));

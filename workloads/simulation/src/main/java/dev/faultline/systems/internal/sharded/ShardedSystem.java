@@ -15,7 +15,7 @@ import dev.faultline.harness.system.TellsRole;
 import dev.faultline.node.internal.sharded.ShardedFactory;
 import dev.faultline.node.internal.sharded.data.Answer;
 import dev.faultline.node.internal.sharded.data.Codec;
-import dev.faultline.node.internal.sharded.data.Placement;
+import dev.faultline.node.internal.sharded.data.KeyPlacement;
 import dev.faultline.node.internal.sharded.data.Request;
 import dev.faultline.systems.reference.ReferenceHost;
 import dev.faultline.systems.reference.ReferenceSystem;
@@ -140,6 +140,6 @@ public final class ShardedSystem extends ReferenceSystem
 
     @Override
     public long position(long key, Options options) {
-        return options.get("sharding").equals("hash") ? Placement.hash(key) : key;
+        return options.get("sharding").equals("hash") ? KeyPlacement.hash(key) : key;
     }
 }

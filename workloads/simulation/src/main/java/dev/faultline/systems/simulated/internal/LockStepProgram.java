@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.node.Check;
 import dev.faultline.node.Env;
 import dev.faultline.node.NodeProgram;
@@ -79,11 +79,11 @@ public final class LockStepProgram implements NodeProgram {
         ObjectNode init = JSON.createObjectNode().put("type", "init").put("node_id", "n" + env.self());
         members.forEach(member -> init.withArrayProperty("node_ids").add("n" + member));
         init.put("seed", env.random().nextLong() >>> 11); // JavaScript's numbers have 53 bits.
-        if (Behavior.of(options).extendsLockStepProtocol()) {
+        if (ReleaseBehavior.of(options).extendsLockStepProtocol()) {
             init.put("workload", env.workload());
             ObjectNode given = init.putObject("options");
             options.all().forEach(given::put);
-            given.remove(Behavior.OPTION.name()); // The run that a replay repeats did not have it.
+            given.remove(ReleaseBehavior.OPTION.name()); // The run that a replay repeats did not have it.
         }
         ObjectNode files = init.putObject("files");
         Storage disk = env.storage();
@@ -92,7 +92,8 @@ public final class LockStepProgram implements NodeProgram {
                 files.put(file, disk.read(file, 0, (int) disk.size(file)));
             }
         }
-        running = new Running(env, new Child("n" + env.self(), command, Objects.requireNonNull(errors), timeout));
+        running =
+                new Running(env, new ChildProcess("n" + env.self(), command, Objects.requireNonNull(errors), timeout));
         running.step(SIMULATOR, init.toString().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -173,9 +174,9 @@ public final class LockStepProgram implements NodeProgram {
     /** The exchange with a process that has been started. */
     private final class Running {
         final Env env;
-        final Child child;
+        final ChildProcess child;
 
-        Running(Env env, Child child) {
+        Running(Env env, ChildProcess child) {
             this.env = env;
             this.child = child;
         }
@@ -275,7 +276,7 @@ public final class LockStepProgram implements NodeProgram {
             String type = effect.path("type").asText();
             if (ON_EXISTING_FILES.contains(type)
                     && isMissing(effect)
-                    && Behavior.of(options).extendsLockStepProtocol()) {
+                    && ReleaseBehavior.of(options).extendsLockStepProtocol()) {
                 if (type.equals("delete")) {
                     return true;
                 }

@@ -1,7 +1,7 @@
 package dev.faultline.systems.simulated.internal;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.run.internal.legacy.Behavior;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.node.NodeProgram;
 import dev.faultline.node.NodeView;
@@ -34,7 +34,7 @@ public interface ProgramHost {
         Node sibling(int number);
 
         /** The behavior of the release that the run belongs to. */
-        Behavior behavior();
+        ReleaseBehavior behavior();
 
         /** @throws IllegalStateException if the node is not simulated */
         static Simulated of(Node node) {

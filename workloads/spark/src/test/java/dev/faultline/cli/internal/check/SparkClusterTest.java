@@ -89,7 +89,7 @@ class SparkClusterTest {
                 .execute("register", "--keys=20", "--violation=late", "--out=" + file);
         CheckCommand command = CheckCommand.of(List.of("--model=register", "--key-by=value-tuple", file.toString()));
         CheckedFile whole = command.fileCheck().check(file);
-        CheckedFile spread = new SpreadCheck(machines, command, command.fileCheck()).check(file);
+        CheckedFile spread = new SplitHistoryCheck(machines, command, command.fileCheck()).check(file);
 
         assertThat(spread.story()).isNotEmpty().isEqualTo(whole.story());
         assertThat(spread.history().size()).isLessThan(whole.history().size());

@@ -13,14 +13,15 @@ record Captures(Map<String, Selector> places) {
     static final String SETTING = "capture";
 
     /** @param taken the names of placeholders that other operations capture */
-    static Captures of(Declared operation, Collection<String> taken) {
+    static Captures of(DeclarationNode operation, Collection<String> taken) {
         Map<String, Selector> places = new LinkedHashMap<>();
-        for (Declared one : operation.get(SETTING).map(Declared::entries).orElse(List.of())) {
+        for (DeclarationNode one :
+                operation.get(SETTING).map(DeclarationNode::entries).orElse(List.of())) {
             if (!one.name().matches(Template.NAME)) {
                 throw one.wrong(
                         "the name of a placeholder must be a letter, followed by letters, digits or underscores");
             }
-            if (taken.contains(one.name()) || Signature.isPlaceholder(one.name())) {
+            if (taken.contains(one.name()) || OperationSignature.isPlaceholder(one.name())) {
                 throw one.wrong("there already is a placeholder {" + one.name() + "}; choose another name");
             }
             places.put(one.name(), one.parse(Selector::of));

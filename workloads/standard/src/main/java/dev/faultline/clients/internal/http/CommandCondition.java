@@ -18,7 +18,7 @@ public final class CommandCondition {
     private final String text;
     private final int exitCode;
     private final String tests;
-    private final Set<Clause> clauses;
+    private final Set<ConditionClause> clauses;
 
     /** @throws IllegalArgumentException with a one-line message */
     public CommandCondition(String text) {
@@ -29,7 +29,7 @@ public final class CommandCondition {
         tests = form.group(2);
         clauses = tests.matches("(no-)?output") || (hasCode && tests.isEmpty())
                 ? Set.of()
-                : Clause.allOf(tests, "an exit code (exit 0 to exit 255), output, no-output");
+                : ConditionClause.allOf(tests, "an exit code (exit 0 to exit 255), output, no-output");
         if (!clauses.stream().allMatch(clause -> clause.place().isInBody())) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" must test the output, because a command has no headers");
@@ -38,7 +38,7 @@ public final class CommandCondition {
 
     /** Adds the condition to an answer that does not meet it. */
     public String explain(Outcome outcome, String answer) {
-        return Clause.explain(text, outcome, answer);
+        return ConditionClause.explain(text, outcome, answer);
     }
 
     /** Whether the output consists of booleans, of which one is false. jq prints one for each element, and psql prints t or f. */

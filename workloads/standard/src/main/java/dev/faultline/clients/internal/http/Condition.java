@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  *
  * @param status three digits, or one digit for a class of statuses
  */
-record Condition(String status, Set<Clause> tests) {
+record Condition(String status, Set<ConditionClause> tests) {
     private static final Pattern FORM = Pattern.compile("(?s)(?:([2-5])(\\d\\d|xx)(?:\\s+(?:and\\s+)?|$))?(.*)");
 
     enum Truth {
@@ -50,12 +50,12 @@ record Condition(String status, Set<Clause> tests) {
                 hasStatus ? form.group(1) + form.group(2).replace("xx", "") : "2",
                 hasStatus && tests.isEmpty()
                         ? Set.of()
-                        : Clause.allOf(tests, "a status (404, 5xx), output, no-output"));
+                        : ConditionClause.allOf(tests, "a status (404, 5xx), output, no-output"));
     }
 
     Truth test(Reply reply) {
         Truth truth = Truth.of(Integer.toString(reply.status()).startsWith(status));
-        for (Clause test : tests) {
+        for (ConditionClause test : tests) {
             truth = truth == Truth.FALSE ? truth : truth.and(test.on(reply));
         }
         return truth;

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * @param prefix the path of the client's URL, which precedes the path of each request
  */
 record Endpoint(
-        Signature signature,
+        OperationSignature signature,
         String prefix,
         RequestTemplate template,
-        Outcomes outcomes,
-        Results results,
-        Pages pages,
+        ReplyClassifier outcomes,
+        ResultExtractor results,
+        PagedReader pages,
         Captures captures) {
 
     /**
@@ -28,10 +28,10 @@ record Endpoint(
      * @param credentials the names of the values that the login captures
      * @param expired the conditions under which they must be renewed
      */
-    record Shared(Declared all, String prefix, Set<String> credentials, List<Condition> expired) {}
+    record Shared(DeclarationNode all, String prefix, Set<String> credentials, List<Condition> expired) {}
 
     /** @param versions the names of the values that the workload's read captures, if this operation can use them */
-    static Endpoint of(Signature signature, Declared operation, Shared shared, Set<String> versions) {
+    static Endpoint of(OperationSignature signature, DeclarationNode operation, Shared shared, Set<String> versions) {
         if (operation.isMapping()) {
             operation.allow(signature.keys());
         }
@@ -40,20 +40,21 @@ record Endpoint(
                 .toList();
         RequestTemplate template = RequestTemplate.of(operation, shared.all(), allowed);
         requireComplete(signature, operation, template, versions.stream().anyMatch(template::uses));
-        boolean isLogin = signature.equals(Signature.OF_LOGIN);
+        boolean isLogin = signature.equals(OperationSignature.OF_LOGIN);
         boolean canExpire = !isLogin && shared.credentials().stream().anyMatch(template::uses);
         return new Endpoint(
                 signature,
                 shared.prefix(),
                 template,
-                Outcomes.of(operation, isLogin ? operation : shared.all(), canExpire ? shared.expired() : List.of()),
-                Results.of(operation),
-                Pages.of(operation, template),
+                ReplyClassifier.of(
+                        operation, isLogin ? operation : shared.all(), canExpire ? shared.expired() : List.of()),
+                ResultExtractor.of(operation),
+                PagedReader.of(operation, template),
                 Captures.of(operation, isLogin ? Set.of() : shared.credentials()));
     }
 
     private static void requireComplete(
-            Signature signature, Declared operation, RequestTemplate template, boolean versioned) {
+            OperationSignature signature, DeclarationNode operation, RequestTemplate template, boolean versioned) {
         if (signature.function().equals("cas") && !versioned && !template.uses("old")) {
             throw operation.wrong("the request must use {old}, or a version that the read captures");
         }
@@ -90,7 +91,7 @@ record Endpoint(
 
     Request request(Map<String, ?> values) {
         Request request = template.fill(values);
-        if (values.get(Pages.LINK) instanceof String link) {
+        if (values.get(PagedReader.LINK) instanceof String link) {
             return request.to(link);
         }
         return prefix.isEmpty() ? request : request.to(prefix + request.target());
@@ -102,7 +103,7 @@ record Endpoint(
      */
     void requireCovered(Sender.Sent sent) throws UnusableReply {
         Reply reply = sent.reply();
-        if (sent.meaning() == Outcomes.Meaning.UNKNOWN && reply != null && !isProbe()) {
+        if (sent.meaning() == ReplyClassifier.Meaning.UNKNOWN && reply != null && !isProbe()) {
             Optional<String> gap = outcomes.gap(reply, signature.hasResult());
             if (gap.isPresent()) {
                 throw new UnusableReply(gap.get());
@@ -111,10 +112,10 @@ record Endpoint(
     }
 
     boolean isProbe() {
-        return signature.section().equals(Signature.PROBE);
+        return signature.section().equals(OperationSignature.PROBE);
     }
 
     boolean hasIdempotencyKey() {
-        return template.uses(Signature.ID);
+        return template.uses(OperationSignature.ID);
     }
 }

@@ -59,7 +59,7 @@ public final class HttpClients implements TakesOperations {
      *
      * @param sessions by the name of the node
      */
-    private record Run(AddedElements added, Map<String, Session> sessions) {}
+    private record Run(AddedElements added, Map<String, LoginSession> sessions) {}
 
     /**
      * Checks a declaration. Does not connect.
@@ -69,21 +69,23 @@ public final class HttpClients implements TakesOperations {
      */
     public HttpClients(Map<?, ?> setting, Login login, Function<String, Function<Node, String>> servers) {
         this.login = login;
-        Declared all = new Declared("", "", setting);
-        List<String> workloads =
-                Signature.ALL.stream().map(Signature::section).distinct().toList();
-        List<String> keys = new ArrayList<>(List.of("url", "headers", "ok", "failed", Signature.LOGIN));
+        DeclarationNode all = new DeclarationNode("", "", setting);
+        List<String> workloads = OperationSignature.ALL.stream()
+                .map(OperationSignature::section)
+                .distinct()
+                .toList();
+        List<String> keys = new ArrayList<>(List.of("url", "headers", "ok", "failed", OperationSignature.LOGIN));
         keys.addAll(workloads);
         all.allow(keys);
         String scheme = login.tls().isPresent() ? "https://" : "http://";
-        Declared url = all.get("url").orElse(new Declared("url", "url", scheme + "{host}:{port}"));
+        DeclarationNode url = all.get("url").orElse(new DeclarationNode("url", "url", scheme + "{host}:{port}"));
         Matcher parts = url.parse(HttpClients::parts);
         if (login.tls().isPresent() && !parts.group(1).equals(scheme)) {
             throw all.wrong("has TLS settings, so its URL must begin with https://");
         }
         if (login.authorization().isPresent()
-                && all.get(Signature.LOGIN).isEmpty()
-                && all.get("headers").map(Declared::entries).orElse(List.of()).stream()
+                && all.get(OperationSignature.LOGIN).isEmpty()
+                && all.get("headers").map(DeclarationNode::entries).orElse(List.of()).stream()
                         .anyMatch(header -> header.name().equalsIgnoreCase("Authorization"))) {
             throw all.wrong("has a login in its URL or headers, and also a user, password or token; remove one");
         }
@@ -94,18 +96,19 @@ public final class HttpClients implements TakesOperations {
         String prefix = Template.legalInUrl(parts.group(4).replaceFirst("/+$", ""));
         Shared shared = shared(all, prefix);
         loginExpires = !shared.expired().isEmpty();
-        loginRequest = all.get(Signature.LOGIN).map(given -> Endpoint.of(Signature.OF_LOGIN, given, shared, Set.of()));
+        loginRequest = all.get(OperationSignature.LOGIN)
+                .map(given -> Endpoint.of(OperationSignature.OF_LOGIN, given, shared, Set.of()));
         for (String workload : workloads) {
             all.get(workload).ifPresent(section -> sections.put(workload, endpoints(section, shared)));
         }
         if (sections.isEmpty()) {
             throw all.wrong("declares no operation; add at least one of " + String.join(", ", workloads));
         }
-        loginRequest.ifPresent(request -> requireUsable(request, all.need(Signature.LOGIN)));
+        loginRequest.ifPresent(request -> requireUsable(request, all.need(OperationSignature.LOGIN)));
     }
 
-    private static Shared shared(Declared all, String prefix) {
-        Optional<Declared> login = all.get(Signature.LOGIN);
+    private static Shared shared(DeclarationNode all, String prefix) {
+        Optional<DeclarationNode> login = all.get(OperationSignature.LOGIN);
         return new Shared(
                 all,
                 prefix,
@@ -117,18 +120,18 @@ public final class HttpClients implements TakesOperations {
                         .orElse(List.of(Condition.of("401"))));
     }
 
-    private void requireUsable(Endpoint request, Declared declared) {
+    private void requireUsable(Endpoint request, DeclarationNode declared) {
         if (sections.values().stream().flatMap(all -> all.values().stream()).noneMatch(request.captures()::areUsedBy)) {
             throw declared.wrong("no request uses a value that it captures, as with capture: {token: /access_token}"
                     + " and headers: {Authorization: \"Bearer {token}\"}");
         }
-        Map.of(Signature.USER, login.user(), Signature.PASSWORD, login.password())
+        Map.of(OperationSignature.USER, login.user(), OperationSignature.PASSWORD, login.password())
                 .forEach((name, value) -> {
                     if (request.template().uses(name) && value.isEmpty()) {
                         throw declared.wrong("{" + name + "} needs the setting " + name + " next to client");
                     }
                 });
-        login.password().ifPresent(password -> Secrets.add(Secret.of(Signature.PASSWORD, password)));
+        login.password().ifPresent(password -> Secrets.add(Secret.of(OperationSignature.PASSWORD, password)));
     }
 
     /** Whether the text is an HTTP or HTTPS URL, well-formed or not. */
@@ -138,7 +141,7 @@ public final class HttpClients implements TakesOperations {
 
     /** The declaration that a plain URL stands for: a probe that gets this URL. */
     public static Map<String, ?> probing(String url) {
-        Matcher parts = new Declared("", "", url).parse(HttpClients::parts);
+        Matcher parts = new DeclarationNode("", "", url).parse(HttpClients::parts);
         String target = Template.legalInUrl(parts.group(4));
         Map<String, String> headers = new HashMap<>();
         if (parts.group(2) != null) {
@@ -152,7 +155,7 @@ public final class HttpClients implements TakesOperations {
                 parts.group(1) + parts.group(3),
                 "headers",
                 headers,
-                Signature.PROBE,
+                OperationSignature.PROBE,
                 "GET " + (target.startsWith("/") ? "" : "/") + target);
     }
 
@@ -174,17 +177,17 @@ public final class HttpClients implements TakesOperations {
         }
     }
 
-    private static Map<String, Endpoint> endpoints(Declared section, Shared shared) {
-        List<Signature> signatures = Signature.ALL.stream()
+    private static Map<String, Endpoint> endpoints(DeclarationNode section, Shared shared) {
+        List<OperationSignature> signatures = OperationSignature.ALL.stream()
                 .filter(signature -> signature.section().equals(section.name()))
                 .toList();
         // The section of a workload with a single operation is that operation.
         if (signatures.size() == 1) {
             return Map.of(signatures.get(0).function(), Endpoint.of(signatures.get(0), section, shared, Set.of()));
         }
-        section.allow(signatures.stream().map(Signature::function).toList());
+        section.allow(signatures.stream().map(OperationSignature::function).toList());
         Map<String, Endpoint> endpoints = new LinkedHashMap<>();
-        for (Signature signature : signatures) {
+        for (OperationSignature signature : signatures) {
             String function = signature.function();
             if (!List.of("cas", "delete").contains(function)
                     || section.get(function).isPresent()) {
@@ -197,7 +200,7 @@ public final class HttpClients implements TakesOperations {
     }
 
     private Map<String, Endpoint> endpoints(String workload) {
-        return sections.getOrDefault(Signature.sectionOf(workload), Map.of());
+        return sections.getOrDefault(OperationSignature.sectionOf(workload), Map.of());
     }
 
     @Override
@@ -249,8 +252,8 @@ public final class HttpClients implements TakesOperations {
     private HttpProcess process(String workload, Node node, Options options, Duration timeout, Path log) {
         Clock clock = Clock.system();
         Run run = runs.computeIfAbsent(options, any -> new Run(new AddedElements(), new ConcurrentHashMap<>()));
-        Optional<Session> session = loginRequest.map(request ->
-                run.sessions().computeIfAbsent(node.name(), name -> new Session(request, login, loginExpires)));
+        Optional<LoginSession> session = loginRequest.map(request ->
+                run.sessions().computeIfAbsent(node.name(), name -> new LoginSession(request, login, loginExpires)));
         Optional<String> authorization = session.isPresent() ? Optional.empty() : login.authorization();
         Connection connection =
                 new Connection(Server.of(URI.create(server.apply(node)), node, login, authorization), clock);
@@ -265,6 +268,6 @@ public final class HttpClients implements TakesOperations {
     /** Without a workload, the client can only probe: {@code read} means something else in each of the others. */
     @Override
     public ClientProcess client(Node node, Options options, Duration timeout, Path log) {
-        return client(Signature.PROBE, node, options, timeout, log);
+        return client(OperationSignature.PROBE, node, options, timeout, log);
     }
 }

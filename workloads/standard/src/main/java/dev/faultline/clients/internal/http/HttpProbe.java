@@ -53,7 +53,7 @@ public final class HttpProbe implements NamedCheck.Probe {
         } else if (client instanceof String url && HttpClients.isUrl(url)) {
             declared.putAll(HttpClients.probing(url));
         }
-        declared.put(Signature.PROBE, request);
+        declared.put(OperationSignature.PROBE, request);
         this.condition = Condition.of(condition);
         this.expected = condition;
         this.when = when;
@@ -109,7 +109,7 @@ public final class HttpProbe implements NamedCheck.Probe {
     private Answer request(Node node, Duration timeout) {
         Options none = Options.resolve(List.of(), Map.of());
         try (HttpProcess process = (HttpProcess) clients.get().client(node, none, timeout, Path.of(""))) {
-            Completion completion = process.complete(new Invocation(0, 0, 0, Signature.PROBE, null));
+            Completion completion = process.complete(new Invocation(0, 0, 0, OperationSignature.PROBE, null));
             List<Reply> replies = process.sender().takeReplies();
             if (replies.isEmpty()) {
                 return Answer.of(
@@ -117,7 +117,7 @@ public final class HttpProbe implements NamedCheck.Probe {
             }
             Reply reply = replies.get(replies.size() - 1);
             Outcome outcome = outcome(reply);
-            return Answer.of(outcome, Clause.explain(expected, outcome, reply.exchange()));
+            return Answer.of(outcome, ConditionClause.explain(expected, outcome, reply.exchange()));
         } catch (InterruptedException | RuntimeException e) {
             // One node's failure must not hide the answers of the others. This thread ends here.
             return Answer.of(Outcome.NO_ANSWER, e.toString());

@@ -1,7 +1,7 @@
 package dev.faultline.clients.internal.http;
 
 import dev.faultline.checkers.history.Keyword;
-import dev.faultline.clients.internal.http.Outcomes.Meaning;
+import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.clients.internal.http.Sender.Sent;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
@@ -46,12 +46,12 @@ record HttpProcess(
         Completion completion = complete(invocation);
         List<Reply> replies = sender.takeReplies();
         Endpoint endpoint = endpoints.get(function(invocation));
-        if (endpoint != null && !invocation.function().equals(Signature.PROBE)) {
+        if (endpoint != null && !invocation.function().equals(OperationSignature.PROBE)) {
             RequestTemplate request = endpoint.template();
             log.add(
                     invocation,
                     new ReplyLog.Entry(
-                            request.uses(Signature.ID) && !request.uses("account") ? id : "",
+                            request.uses(OperationSignature.ID) && !request.uses("account") ? id : "",
                             request.headers().containsKey(Sender.TRACEPARENT) ? "" : traceparent,
                             replies.stream().map(Reply::exchange).collect(Collectors.joining(", then "))));
         }
@@ -85,7 +85,8 @@ record HttpProcess(
         }
         for (Map.Entry<?, ?> account : ((Map<?, ?>) Objects.requireNonNull(invocation.value())).entrySet()) {
             Invocation one = new Invocation((Long) account.getKey(), 0, -1, invocation.function(), null);
-            values.putAll(Map.of("account", account.getKey(), "balance", account.getValue(), Signature.ID, one.id()));
+            values.putAll(Map.of(
+                    "account", account.getKey(), "balance", account.getValue(), OperationSignature.ID, one.id()));
             Completion opened = perform(endpoint, invocation, values);
             if (opened.outcome() != Completion.Outcome.OK) {
                 return opened;
@@ -97,8 +98,8 @@ record HttpProcess(
     /** The operations' values are described in the manual's page on the client protocol. */
     private static Map<String, Object> placeholders(Endpoint endpoint, Invocation invocation) {
         Map<String, Object> values = new HashMap<>(Map.of("key", "0"));
-        values.put(Signature.ID, invocation.id());
-        if (endpoint.pages().style() != Pages.Style.SINGLE) {
+        values.put(OperationSignature.ID, invocation.id());
+        if (endpoint.pages().style() != PagedReader.Style.SINGLE) {
             values.putAll(endpoint.pages().start());
         }
         Object argument = invocation.value();
@@ -138,7 +139,8 @@ record HttpProcess(
                                     : withAttempts(argument, sent.attempts()));
                 case ABSENT -> Completion.ok(keyed(argument, absent(endpoint)));
                 case REJECTED ->
-                    Completion.fail(argument, Objects.requireNonNull(Signature.REJECTIONS.get(invocation.function())));
+                    Completion.fail(
+                            argument, Objects.requireNonNull(OperationSignature.REJECTIONS.get(invocation.function())));
                 case FAILED, EXPIRED -> Completion.fail(argument, sent.error());
                 case UNKNOWN -> Completion.info(argument, sent.error() + loginAdvice(endpoint, sent));
             };
@@ -177,7 +179,7 @@ record HttpProcess(
 
     private List<Long> elements(Endpoint endpoint, Map<String, Object> values, Reply first, long deadline)
             throws UnusableReply, MissingPage, InterruptedException {
-        Pages pages = endpoint.pages();
+        PagedReader pages = endpoint.pages();
         List<Long> all = pages.read(endpoint.results(), values, first, added, next -> page(endpoint, next, deadline));
         pages.requireWhole(first, all, added, deadline - timeout.toNanos());
         return all.stream().sorted().toList();
@@ -223,7 +225,7 @@ record HttpProcess(
 
     @Override
     public void renewLogin() {
-        sender.session().ifPresent(Session::renew);
+        sender.session().ifPresent(LoginSession::renew);
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.faultline.clients.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.checkers.internal.BadInputException;
-import dev.faultline.clients.internal.http.Outcomes.Meaning;
+import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.operation.Completion;
@@ -41,7 +41,7 @@ record Preflight(String workload, HttpProcess process) {
     }
 
     private boolean logIn() throws UnusableReply, InterruptedException {
-        Optional<Session> session = process.sender()
+        Optional<LoginSession> session = process.sender()
                 .session()
                 .filter(login -> process.endpoints().values().stream().anyMatch(login::isNeededBy));
         try {
@@ -52,7 +52,7 @@ record Preflight(String workload, HttpProcess process) {
         } catch (DefiniteFailure e) {
             return false;
         } catch (UnusableReply e) {
-            throw new UnusableReply(Signature.LOGIN + ": " + e.getMessage());
+            throw new UnusableReply(OperationSignature.LOGIN + ": " + e.getMessage());
         }
     }
 
@@ -93,10 +93,10 @@ record Preflight(String workload, HttpProcess process) {
         List<String> inBody = read.template().body().map(Template::names).orElse(List.of());
         String message = read.signature().name() + ": " + problem + "; "
                 + (problem.contains(reply.toString()) ? "the request was " + reply.request() : reply.exchange());
-        if (inBody.contains(Signature.ID)) {
+        if (inBody.contains(OperationSignature.ID)) {
             message += "; Faultline replaced {id} with a UUID, so write \\{id} if you mean these braces";
         }
-        if (inBody.contains(Pages.CURSOR) && read.pages().first().isEmpty()) {
+        if (inBody.contains(PagedReader.CURSOR) && read.pages().first().isEmpty()) {
             message += "; the first cursor is an empty string, unless you set first: null or first: omit";
         }
         return message;
@@ -111,7 +111,7 @@ record Preflight(String workload, HttpProcess process) {
         return !reply.hasBody()
                 || result.isNull()
                 || (result.isObject() && !hasList(result))
-                || (read.pages().style() != Pages.Style.SINGLE && result.isArray() && result.isEmpty());
+                || (read.pages().style() != PagedReader.Style.SINGLE && result.isArray() && result.isEmpty());
     }
 
     private static boolean hasList(JsonNode node) {

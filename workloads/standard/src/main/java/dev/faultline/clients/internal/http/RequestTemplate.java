@@ -52,8 +52,8 @@ record RequestTemplate(
      * @param shared the whole {@code client} setting, whose headers apply to every operation
      * @param allowed the names of the placeholders that the operation offers
      */
-    static RequestTemplate of(Declared operation, Declared shared, Collection<String> allowed) {
-        Declared request = operation.isMapping() ? operation.need("request") : operation;
+    static RequestTemplate of(DeclarationNode operation, DeclarationNode shared, Collection<String> allowed) {
+        DeclarationNode request = operation.isMapping() ? operation.need("request") : operation;
         Matcher line = LINE.matcher(request.text().strip());
         if (!line.matches()) {
             throw request.wrong("must have the form METHOD /PATH, optionally followed by a body, as in"
@@ -64,7 +64,7 @@ record RequestTemplate(
                 .flatMap(part -> part.get("headers").stream())
                 .flatMap(all -> all.entries().stream())
                 .forEach(header -> headers.put(header.name(), header(header, allowed)));
-        Optional<Declared> form = operation.get("form");
+        Optional<DeclarationNode> form = operation.get("form");
         Optional<String> text = Optional.ofNullable(line.group(3));
         if (form.isPresent() && text.isPresent()) {
             throw form.get().wrong("cannot be combined with a body in the request");
@@ -93,7 +93,7 @@ record RequestTemplate(
                 .forEach(Secrets::add);
     }
 
-    private static Template header(Declared header, Collection<String> allowed) {
+    private static Template header(DeclarationNode header, Collection<String> allowed) {
         if (!header.name().matches("[\\w!#$%&'*+.^`|~-]+")) {
             throw header.wrong("is not a valid name for a header");
         }
@@ -108,7 +108,7 @@ record RequestTemplate(
         return template;
     }
 
-    private static String form(Declared fields) {
+    private static String form(DeclarationNode fields) {
         return fields.entries().stream()
                 .map(field -> Template.formField(field.name()) + "=" + Template.formField(field.text()))
                 .collect(Collectors.joining("&"));
@@ -155,11 +155,11 @@ record RequestTemplate(
 
     /** The first cursor is an empty string by default, which a URL leaves out. */
     private static Map<String, ?> withoutEmptyCursor(Map<String, ?> values) {
-        if (!"".equals(values.get(Pages.CURSOR))) {
+        if (!"".equals(values.get(PagedReader.CURSOR))) {
             return values;
         }
         Map<String, Object> without = new LinkedHashMap<>(values);
-        without.put(Pages.CURSOR, Template.MISSING);
+        without.put(PagedReader.CURSOR, Template.MISSING);
         return without;
     }
 

@@ -1,6 +1,6 @@
 package dev.faultline.clients.internal.http;
 
-import dev.faultline.clients.internal.http.Outcomes.Meaning;
+import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class Sender {
 
     private final Connection connection;
     private final Clock clock;
-    private final Optional<Session> session;
+    private final Optional<LoginSession> session;
     private final boolean resends;
     private final List<Reply> replies = new ArrayList<>();
     private String traceparent = "";
@@ -69,7 +69,7 @@ final class Sender {
     }
 
     /** @param resends whether a write with an idempotency key is sent again after an unknown outcome */
-    Sender(Connection connection, Clock clock, Optional<Session> session, boolean resends) {
+    Sender(Connection connection, Clock clock, Optional<LoginSession> session, boolean resends) {
         this.connection = connection;
         this.clock = clock;
         this.session = session;
@@ -80,7 +80,7 @@ final class Sender {
         return clock;
     }
 
-    Optional<Session> session() {
+    Optional<LoginSession> session() {
         return session;
     }
 
@@ -115,7 +115,7 @@ final class Sender {
      * is repeated after a new login. Whatever becomes of a login, the request itself has then had no effect.
      */
     private Sent once(Endpoint endpoint, Map<String, Object> values, long deadline) throws InterruptedException {
-        Session login = session.filter(one -> one.isNeededBy(endpoint)).orElse(null);
+        LoginSession login = session.filter(one -> one.isNeededBy(endpoint)).orElse(null);
         if (login == null) {
             return kept(exchange(endpoint.request(values), endpoint.outcomes(), deadline));
         }
@@ -149,7 +149,7 @@ final class Sender {
         return sent;
     }
 
-    Sent exchange(Request request, Outcomes outcomes, long deadline) {
+    Sent exchange(Request request, ReplyClassifier outcomes, long deadline) {
         try {
             boolean traced = !traceparent.isEmpty() && !request.hasHeader(TRACEPARENT);
             Reply reply = connection.send(traced ? request.withHeader(TRACEPARENT, traceparent) : request, deadline);

@@ -2,7 +2,7 @@ package dev.faultline.clients.internal.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.faultline.clients.internal.http.Outcomes.Meaning;
+import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.clients.internal.http.Sender.Sent;
 import dev.faultline.harness.client.TakesOperations;
 import java.util.HashMap;
@@ -29,10 +29,11 @@ final class VersionedWrites {
 
     private final Endpoint read;
     private final Sender sender;
-    private @Nullable Seen lastRead;
+    private @Nullable ReadResult lastRead;
 
     /** What a read returned. The value of an absent key is null. */
-    private record Seen(@Nullable Object key, @Nullable Long value, Map<String, Object> version) {}
+    private record ReadResult(
+            @Nullable Object key, @Nullable Long value, Map<String, Object> version) {}
 
     /** A read within the operation had no result, so the operation ends without an effect. */
     private static final class NoVersion extends Exception {
@@ -55,7 +56,7 @@ final class VersionedWrites {
     /** Returns the value of a read operation, and remembers its version. */
     long remember(Map<String, Object> values, Reply reply) throws UnusableReply {
         long value = read.results().number(reply);
-        lastRead = new Seen(values.get("key"), value, read.captures().from(reply));
+        lastRead = new ReadResult(values.get("key"), value, read.captures().from(reply));
         return value;
     }
 
@@ -63,7 +64,7 @@ final class VersionedWrites {
     Sent send(Endpoint write, Map<String, Object> values, long deadline) throws InterruptedException {
         Object expected = values.get("old");
         try {
-            Seen seen = lastRead;
+            ReadResult seen = lastRead;
             if (seen == null
                     || expected == null
                     || !expected.equals(seen.value)
@@ -80,11 +81,11 @@ final class VersionedWrites {
                 if (attempt == ATTEMPTS_MAX) {
                     return Sent.failed("not applied, " + attempt + " versions were rejected: " + sent.error());
                 }
-                Seen refused = seen;
+                ReadResult refused = seen;
                 seen = read(values, "read " + attempt, deadline);
                 if (expected != null && seen.equals(refused)) {
                     // Waiting for the version to change would turn every such refusal into a plausible mismatch.
-                    return Sent.failed(Signature.CURRENT_VERSION_REFUSED);
+                    return Sent.failed(OperationSignature.CURRENT_VERSION_REFUSED);
                 }
             }
             return new Sent(Meaning.REJECTED, null, "", 1);
@@ -93,19 +94,21 @@ final class VersionedWrites {
         }
     }
 
-    private Seen read(Map<String, Object> values, String step, long deadline) throws NoVersion, InterruptedException {
+    private ReadResult read(Map<String, Object> values, String step, long deadline)
+            throws NoVersion, InterruptedException {
         Object key = values.get("key");
         Sent sent = sender.send(read, forStep(values, step), deadline);
         try {
             if (sent.meaning() == Meaning.ABSENT) {
-                return new Seen(key, null, read.captures().missing());
+                return new ReadResult(key, null, read.captures().missing());
             }
             if (sent.meaning() != Meaning.OK) {
                 read.requireCovered(sent);
                 throw new NoVersion("not applied, the read of the version failed: " + sent.error());
             }
             Reply reply = sent.whole();
-            return new Seen(key, read.results().number(reply), read.captures().from(reply));
+            return new ReadResult(
+                    key, read.results().number(reply), read.captures().from(reply));
         } catch (MissingPage e) {
             throw new NoVersion("not applied, the read of the version failed: " + e.getMessage());
         } catch (UnusableReply e) {
@@ -117,7 +120,7 @@ final class VersionedWrites {
     private static Map<String, Object> forStep(Map<String, Object> values, String step) {
         Map<String, Object> own = new HashMap<>(values);
         own.computeIfPresent(
-                Signature.ID,
+                OperationSignature.ID,
                 (name, id) ->
                         UUID.nameUUIDFromBytes((id + step).getBytes(UTF_8)).toString());
         return own;

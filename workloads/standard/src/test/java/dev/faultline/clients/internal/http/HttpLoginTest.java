@@ -18,8 +18,8 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Completion.Outcome;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.tls.internal.Authority;
-import dev.faultline.harness.tls.internal.Issued;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
+import dev.faultline.harness.tls.internal.IssuedCertificate;
 import dev.faultline.systems.NoShell;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** The HTTP client against a server that demands a client certificate, and whose own certificate names no address. */
 class HttpLoginTest {
-    private static final Authority AUTHORITY = new Authority();
+    private static final CertificateAuthority AUTHORITY = new CertificateAuthority();
     private static final Map<String, String> PROBE = Map.of("probe", "GET /health");
     private static final Login TOKEN =
             new Login(Optional.empty(), Optional.empty(), Optional.of("t0ken-of-the-test"), Optional.empty());
@@ -61,7 +61,7 @@ class HttpLoginTest {
                 port -> new InetSocketAddress(
                         loopback.getHostAddress(), server.getAddress().getPort()),
                 new Topology.Member("n1", "app-2", "app", null, ports));
-        Issued own = AUTHORITY.issue("app", List.of("app"));
+        IssuedCertificate own = AUTHORITY.issue("app", List.of("app"));
         server.setHttpsConfigurator(
                 new HttpsConfigurator(AUTHORITY
                         .trusted()
@@ -121,7 +121,7 @@ class HttpLoginTest {
 
     @Test
     void a_server_with_another_authority_or_name_gets_no_request() throws Exception {
-        Completion otherAuthority = probe(TOKEN.over(new Authority().client("")));
+        Completion otherAuthority = probe(TOKEN.over(new CertificateAuthority().client("")));
         Completion otherName = probe(TOKEN.over(AUTHORITY.client("").expecting("db")));
 
         assertThat(otherAuthority.outcome()).isEqualTo(Outcome.FAIL);

@@ -56,7 +56,7 @@ public final class Cassandra
         return List.of(
                 Level.OPTION,
                 Schema.READ_REPAIR,
-                Stamps.OPTION,
+                TimestampSource.OPTION,
                 Ring.COMMIT_LOG_SYNC,
                 Ring.PAXOS,
                 Repair.OPTION,
@@ -158,7 +158,7 @@ public final class Cassandra
 
     @Override
     public boolean ready(Node node) {
-        return Greeting.isAnswered(node, PROBE_TIMEOUT);
+        return ReadinessProbe.isAnswered(node, PROBE_TIMEOUT);
     }
 
     @Override
@@ -168,13 +168,13 @@ public final class Cassandra
 
     @Override
     public String recoveryCriterion() {
-        return Wellness.CRITERION;
+        return HealthCheck.CRITERION;
     }
 
     @Override
     public Optional<String> recovered(Cluster cluster, Duration timeout) {
         List<Node> nodes = cluster.nodes();
-        return AllAtOnce.map(nodes, node -> new Wellness(node, nodes.size()).problem(timeout)).stream()
+        return AllAtOnce.map(nodes, node -> new HealthCheck(node, nodes.size()).problem(timeout)).stream()
                 .flatMap(Optional::stream)
                 .findFirst()
                 .or(() -> repairs ? Repair.through(nodes.get(0)) : Optional.empty());
@@ -196,12 +196,12 @@ public final class Cassandra
         CassandraSession session = session(node, timeout);
         return level == Level.SERIAL
                 ? new SerialRegisters(session)
-                : new PlainRegisters(session, level.plain(), Stamps.of(options));
+                : new PlainRegisters(session, level.plain(), TimestampSource.of(options));
     }
 
     @Override
     public Sets sets(Node node, Options options, Duration timeout) {
-        return new CassandraSets(session(node, timeout), Level.of(options).plain(), Stamps.of(options));
+        return new CassandraSets(session(node, timeout), Level.of(options).plain(), TimestampSource.of(options));
     }
 
     /**

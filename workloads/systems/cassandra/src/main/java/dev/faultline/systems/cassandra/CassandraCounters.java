@@ -11,7 +11,7 @@ record CassandraCounters(CassandraSession session, ConsistencyLevel level) imple
     @Override
     public void add(String name, long delta) throws Exception {
         session.execute(
-                Effect.WRITE,
+                StatementKind.WRITE,
                 level,
                 SimpleStatement.newInstance(
                         "UPDATE " + Schema.COUNTERS + " SET value = value + ? WHERE name = ?", delta, name));
@@ -20,7 +20,7 @@ record CassandraCounters(CassandraSession session, ConsistencyLevel level) imple
     @Override
     public long read(String name) throws Exception {
         List<Row> rows = session.execute(
-                Effect.READ,
+                StatementKind.READ,
                 level,
                 SimpleStatement.newInstance("SELECT value FROM " + Schema.COUNTERS + " WHERE name = ?", name));
         return rows.isEmpty() ? 0 : rows.get(0).getLong(0);

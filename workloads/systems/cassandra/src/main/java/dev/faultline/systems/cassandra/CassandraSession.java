@@ -58,7 +58,7 @@ final class CassandraSession implements AutoCloseable {
      * @return all rows, which the driver fetches in pages of a few thousand
      * @throws dev.faultline.harness.client.DefiniteFailure if the response shows that the statement had no effect
      */
-    List<Row> execute(Effect effect, ConsistencyLevel level, SimpleStatement statement) throws Exception {
+    List<Row> execute(StatementKind effect, ConsistencyLevel level, SimpleStatement statement) throws Exception {
         try {
             return session.execute(statement.setConsistencyLevel(level)).all();
         } catch (DriverException e) {

@@ -6,13 +6,13 @@ import dev.faultline.harness.client.Sets;
 import java.util.Collection;
 
 /** A set whose elements are the rows of one partition. */
-record CassandraSets(CassandraSession session, ConsistencyLevel level, Stamps stamps) implements Sets {
+record CassandraSets(CassandraSession session, ConsistencyLevel level, TimestampSource stamps) implements Sets {
     private static final int WHOLE = 0;
 
     @Override
     public void add(long element) throws Exception {
         session.execute(
-                Effect.WRITE,
+                StatementKind.WRITE,
                 level,
                 SimpleStatement.newInstance(
                                 "INSERT INTO " + Schema.ELEMENTS + " (whole, element) VALUES (?, ?)", WHOLE, element)
@@ -23,7 +23,7 @@ record CassandraSets(CassandraSession session, ConsistencyLevel level, Stamps st
     public Collection<Long> read() throws Exception {
         return session
                 .execute(
-                        Effect.READ,
+                        StatementKind.READ,
                         level,
                         SimpleStatement.newInstance(
                                 "SELECT element FROM " + Schema.ELEMENTS + " WHERE whole = ?", WHOLE))

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Registers stored as last-write-wins rows. They have no compare-and-set. */
-record PlainRegisters(CassandraSession session, ConsistencyLevel level, Stamps stamps) implements Registers {
+record PlainRegisters(CassandraSession session, ConsistencyLevel level, TimestampSource stamps) implements Registers {
     static SimpleStatement reading(String key) {
         return SimpleStatement.newInstance("SELECT value FROM " + Schema.REGISTERS + " WHERE name = ?", key);
     }
@@ -19,13 +19,13 @@ record PlainRegisters(CassandraSession session, ConsistencyLevel level, Stamps s
 
     @Override
     public @Nullable Long read(String key) throws Exception {
-        return value(session.execute(Effect.READ, level, reading(key)));
+        return value(session.execute(StatementKind.READ, level, reading(key)));
     }
 
     @Override
     public void write(String key, long value) throws Exception {
         session.execute(
-                Effect.WRITE,
+                StatementKind.WRITE,
                 level,
                 SimpleStatement.newInstance(
                                 "INSERT INTO " + Schema.REGISTERS + " (name, value) VALUES (?, ?)", key, value)

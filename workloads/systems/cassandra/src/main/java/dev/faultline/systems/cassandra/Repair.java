@@ -32,7 +32,7 @@ final class Repair {
     static Optional<String> through(Node node) {
         try (CassandraSession session = new CassandraSession(node.fromHere(Ring.CLIENT_PORT), READ_TIMEOUT)) {
             for (String rows : Schema.ALL_ROWS) {
-                session.execute(Effect.READ, DefaultConsistencyLevel.ALL, SimpleStatement.newInstance(rows));
+                session.execute(StatementKind.READ, DefaultConsistencyLevel.ALL, SimpleStatement.newInstance(rows));
             }
             return Optional.empty();
         } catch (Exception e) {

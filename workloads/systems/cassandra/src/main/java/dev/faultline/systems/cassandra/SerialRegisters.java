@@ -15,7 +15,7 @@ record SerialRegisters(CassandraSession session) implements Registers {
     @Override
     public @Nullable Long read(String key) throws Exception {
         return PlainRegisters.value(
-                session.execute(Effect.READ, DefaultConsistencyLevel.SERIAL, PlainRegisters.reading(key)));
+                session.execute(StatementKind.READ, DefaultConsistencyLevel.SERIAL, PlainRegisters.reading(key)));
     }
 
     /** The condition fails only if the register already has this value, which counts as success. */
@@ -32,7 +32,7 @@ record SerialRegisters(CassandraSession session) implements Registers {
     /** Whether the condition held. */
     private boolean update(String condition, String key, long compared, long value) throws Exception {
         return session.execute(
-                        Effect.TRANSACTION,
+                        StatementKind.TRANSACTION,
                         Level.SERIAL.plain(),
                         SimpleStatement.newInstance(UPDATE + condition, value, key, compared))
                 .get(0)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.cql.Statement;
 import dev.faultline.harness.client.Workload;
-import dev.faultline.harness.run.internal.resolve.Allowed;
+import dev.faultline.harness.run.internal.resolve.SettingChecks;
 import dev.faultline.workloads.counter.Counter;
 import dev.faultline.workloads.register.Register;
 import dev.faultline.workloads.set.GrowOnlySet;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class CassandraOptionsTest {
 
     private static void look(Workload<?> workload, Map<String, String> given) {
-        Allowed.options(given, new Cassandra(), workload);
+        SettingChecks.options(given, new Cassandra(), workload);
     }
 
     @Test
@@ -60,8 +60,8 @@ class CassandraOptionsTest {
 
     @Test
     void no_two_writes_of_clients_have_the_same_timestamp() {
-        long first = Stamps.CLIENT.next();
-        assertThat(Stamps.CLIENT.next()).isGreaterThan(first);
-        assertThat(Stamps.SERVER.next()).isEqualTo(Statement.NO_DEFAULT_TIMESTAMP);
+        long first = TimestampSource.CLIENT.next();
+        assertThat(TimestampSource.CLIENT.next()).isGreaterThan(first);
+        assertThat(TimestampSource.SERVER.next()).isEqualTo(Statement.NO_DEFAULT_TIMESTAMP);
     }
 }

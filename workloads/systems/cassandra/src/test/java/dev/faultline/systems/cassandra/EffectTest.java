@@ -32,31 +32,31 @@ class EffectTest {
 
     static Stream<Arguments> failures() {
         return Stream.of(
-                failure(new UnavailableException(ASKED, SERIAL, 2, 1), Effect.values()),
+                failure(new UnavailableException(ASKED, SERIAL, 2, 1), StatementKind.values()),
                 // The agreement was reached, and then a node went.
-                failure(new UnavailableException(ASKED, QUORUM, 2, 1), Effect.READ, Effect.WRITE),
-                failure(new WriteTimeoutException(ASKED, QUORUM, 1, 2, DefaultWriteType.SIMPLE), Effect.READ),
-                failure(new WriteTimeoutException(ASKED, QUORUM, 0, 2, DefaultWriteType.COUNTER), Effect.READ),
-                failure(new WriteTimeoutException(ASKED, SERIAL, 0, 2, DefaultWriteType.CAS), Effect.READ),
-                failure(new CASWriteUnknownException(ASKED, SERIAL, 1, 2), Effect.READ),
+                failure(new UnavailableException(ASKED, QUORUM, 2, 1), StatementKind.READ, StatementKind.WRITE),
+                failure(new WriteTimeoutException(ASKED, QUORUM, 1, 2, DefaultWriteType.SIMPLE), StatementKind.READ),
+                failure(new WriteTimeoutException(ASKED, QUORUM, 0, 2, DefaultWriteType.COUNTER), StatementKind.READ),
+                failure(new WriteTimeoutException(ASKED, SERIAL, 0, 2, DefaultWriteType.CAS), StatementKind.READ),
+                failure(new CASWriteUnknownException(ASKED, SERIAL, 1, 2), StatementKind.READ),
                 failure(
                         new WriteFailureException(ASKED, QUORUM, 1, 2, DefaultWriteType.SIMPLE, 1, Map.of()),
-                        Effect.READ),
-                failure(new ReadTimeoutException(ASKED, QUORUM, 1, 2, false), Effect.READ),
-                failure(new OverloadedException(ASKED), Effect.READ),
+                        StatementKind.READ),
+                failure(new ReadTimeoutException(ASKED, QUORUM, 1, 2, false), StatementKind.READ),
+                failure(new OverloadedException(ASKED), StatementKind.READ),
                 failure(new DriverTimeoutException("no answer")),
                 failure(new ClosedConnectionException("gone")),
                 failure(new NoNodeAvailableException()));
     }
 
-    private static Arguments failure(DriverException failure, Effect... ruledOut) {
+    private static Arguments failure(DriverException failure, StatementKind... ruledOut) {
         return Arguments.of(failure, ruledOut);
     }
 
     @ParameterizedTest
     @MethodSource("failures")
-    void only_what_the_node_itself_rules_out_has_not_happened(DriverException failure, Effect[] ruledOut) {
-        for (Effect effect : Effect.values()) {
+    void only_what_the_node_itself_rules_out_has_not_happened(DriverException failure, StatementKind[] ruledOut) {
+        for (StatementKind effect : StatementKind.values()) {
             Exception told = effect.judge(failure);
             if (Arrays.asList(ruledOut).contains(effect)) {
                 assertThat(told)

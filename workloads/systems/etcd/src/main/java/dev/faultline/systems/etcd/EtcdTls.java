@@ -9,8 +9,8 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.time.internal.Passwords;
 import dev.faultline.harness.tls.ClientTls;
-import dev.faultline.harness.tls.internal.Authority;
-import dev.faultline.harness.tls.internal.Issued;
+import dev.faultline.harness.tls.internal.CertificateAuthority;
+import dev.faultline.harness.tls.internal.IssuedCertificate;
 import dev.faultline.harness.tls.internal.NodeCertificates;
 import dev.faultline.systems.etcd.internal.EtcdEndpoint;
 import java.time.Instant;
@@ -44,7 +44,7 @@ final class EtcdTls implements NodeCertificates {
     private final Set<Node> secured = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final Map<Node, String> rootPasswords = Collections.synchronizedMap(new WeakHashMap<>());
     private @Nullable String rootPassword;
-    private @Nullable Authority authority;
+    private @Nullable CertificateAuthority authority;
     private @Nullable ClientTls client;
 
     /** Gives the node its files before its first start, if the options ask for TLS. */
@@ -62,8 +62,8 @@ final class EtcdTls implements NodeCertificates {
     }
 
     @Override
-    public Issued install(Node node, Cluster cluster, Instant notAfter) {
-        Issued issued = authority().issue(node.name(), names(node), notAfter);
+    public IssuedCertificate install(Node node, Cluster cluster, Instant notAfter) {
+        IssuedCertificate issued = authority().issue(node.name(), names(node), notAfter);
         write(node, issued);
         return issued;
     }
@@ -73,7 +73,7 @@ final class EtcdTls implements NodeCertificates {
         return List.of(node.name(), node.address());
     }
 
-    private static void write(Node node, Issued issued) {
+    private static void write(Node node, IssuedCertificate issued) {
         node.shell().upload((issued.certificatePem() + issued.keyPem()).getBytes(US_ASCII), OWN + ".new", 0600);
         node.shell().exec("mv", "-f", OWN + ".new", OWN).orThrow();
     }
@@ -83,9 +83,9 @@ final class EtcdTls implements NodeCertificates {
         return List.of(Etcd.CLIENT_PORT, Etcd.PEER_PORT);
     }
 
-    private synchronized Authority authority() {
+    private synchronized CertificateAuthority authority() {
         if (authority == null) {
-            authority = new Authority();
+            authority = new CertificateAuthority();
         }
         return authority;
     }

@@ -1,6 +1,6 @@
 package dev.faultline.systems.kafka;
 
-import dev.faultline.harness.internal.NewerLibrary;
+import dev.faultline.harness.internal.LibraryVersionCheck;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import java.net.InetSocketAddress;
@@ -116,8 +116,8 @@ record ClientSettings(
         return settings;
     }
 
-    Questions questions() {
-        return new Questions(broker, login, timeout);
+    BrokerRequests questions() {
+        return new BrokerRequests(broker, login, timeout);
     }
 
     Map<String, Object> common() {
@@ -135,7 +135,7 @@ record ClientSettings(
     }
 
     static void requireDriver() {
-        NewerLibrary.require(
+        LibraryVersionCheck.require(
                 ClientSettings.class,
                 "org.apache.kafka.clients.consumer.CloseOptions",
                 "Faultline's Kafka client needs kafka-clients 4.1");

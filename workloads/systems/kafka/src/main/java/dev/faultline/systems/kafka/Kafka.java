@@ -169,12 +169,13 @@ public final class Kafka
     @Override
     public void onceUp(Cluster cluster, Options options) throws IOException {
         for (Node node : cluster.nodes()) {
-            if (!Questions.toBroker(node, REPLY_TIMEOUT).hasOrMakes(List.of(KafkaLogs.TOPIC, BrokerQueues.QUEUE))) {
+            if (!BrokerRequests.toBroker(node, REPLY_TIMEOUT)
+                    .hasOrMakes(List.of(KafkaLogs.TOPIC, BrokerQueues.QUEUE))) {
                 throw new IOException(node + " lacks topics");
             }
         }
         // Brokers know of a topic before they have made its logs.
-        Questions first = Questions.toBroker(cluster.nodes().get(0), REPLY_TIMEOUT);
+        BrokerRequests first = BrokerRequests.toBroker(cluster.nodes().get(0), REPLY_TIMEOUT);
         for (String topic : first.metadata().buildCluster().topics()) {
             first.ends(topic);
         }
@@ -182,7 +183,7 @@ public final class Kafka
 
     @Override
     public boolean ready(Node node) {
-        return Questions.isAnsweredBy(node, PROBE_TIMEOUT);
+        return BrokerRequests.isAnsweredBy(node, PROBE_TIMEOUT);
     }
 
     @Override
@@ -195,7 +196,7 @@ public final class Kafka
         return cluster
                 .map(
                         cluster.nodes(),
-                        node -> Questions.epochLedBy(node, PROBE_TIMEOUT).map(epoch -> Map.entry(node, epoch)))
+                        node -> BrokerRequests.epochLedBy(node, PROBE_TIMEOUT).map(epoch -> Map.entry(node, epoch)))
                 .stream()
                 .flatMap(Optional::stream)
                 .max(Map.Entry.comparingByValue())
@@ -218,7 +219,7 @@ public final class Kafka
 
     private static Optional<String> problem(Node node, int nodes, Duration timeout) {
         try {
-            Questions requests = Questions.toBroker(node, timeout);
+            BrokerRequests requests = BrokerRequests.toBroker(node, timeout);
             MetadataResponse known = requests.metadata();
             if (known.brokers().size() < nodes) {
                 return Optional.of(node + " knows " + known.brokers().size() + " of " + nodes + " brokers");

@@ -14,15 +14,15 @@ final class KafkaLogs implements MessageLogs {
     static final String TOPIC = "log";
 
     private final ClientSettings settings;
-    private final Producing producer;
-    private @Nullable Consuming consumer;
+    private final TopicProducer producer;
+    private @Nullable TopicConsumer consumer;
 
     /** The consumers of unfinished reads, by their keys. Reading a long log can take several attempts. */
-    private final Map<List<Integer>, Consuming> readers = new HashMap<>();
+    private final Map<List<Integer>, TopicConsumer> readers = new HashMap<>();
 
     KafkaLogs(ClientSettings settings) {
         this.settings = settings;
-        this.producer = new Producing(TOPIC, settings);
+        this.producer = new TopicProducer(TOPIC, settings);
     }
 
     @Override
@@ -50,9 +50,9 @@ final class KafkaLogs implements MessageLogs {
         consumer(settings.member(TOPIC)).subscribe();
     }
 
-    private Consuming consumer(Map<String, Object> ifNew) {
+    private TopicConsumer consumer(Map<String, Object> ifNew) {
         if (consumer == null) {
-            consumer = new Consuming(TOPIC, ifNew, settings.timeout());
+            consumer = new TopicConsumer(TOPIC, ifNew, settings.timeout());
         }
         return consumer;
     }
@@ -68,8 +68,8 @@ final class KafkaLogs implements MessageLogs {
 
     @Override
     public List<Entry> read(List<Integer> keys) throws DefiniteFailure {
-        Consuming reader =
-                readers.computeIfAbsent(keys, any -> new Consuming(TOPIC, settings.consumer(), settings.timeout()));
+        TopicConsumer reader =
+                readers.computeIfAbsent(keys, any -> new TopicConsumer(TOPIC, settings.consumer(), settings.timeout()));
         reader.assign(keys);
         try {
             List<Entry> all = reader.pollUpTo(settings.questions().ends(TOPIC));
@@ -84,7 +84,7 @@ final class KafkaLogs implements MessageLogs {
     @Override
     public void close() {
         try (producer) {
-            readers.values().forEach(Consuming::close);
+            readers.values().forEach(TopicConsumer::close);
             if (consumer != null) {
                 consumer.close();
             }

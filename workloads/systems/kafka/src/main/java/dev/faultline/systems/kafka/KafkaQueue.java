@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  * only dequeued messages.
  */
 final class KafkaQueue implements BrokerQueues {
-    private final Questions requests;
-    private final Producing producer;
-    private final Consuming consumer;
+    private final BrokerRequests requests;
+    private final TopicProducer producer;
+    private final TopicConsumer consumer;
 
     KafkaQueue(ClientSettings settings) {
         Map<String, Object> member = settings.member(QUEUE);
         member.put("max.poll.records", 1);
         this.requests = settings.questions();
-        this.producer = new Producing(QUEUE, settings);
-        this.consumer = new Consuming(QUEUE, member, settings.timeout());
+        this.producer = new TopicProducer(QUEUE, settings);
+        this.consumer = new TopicConsumer(QUEUE, member, settings.timeout());
     }
 
     @Override

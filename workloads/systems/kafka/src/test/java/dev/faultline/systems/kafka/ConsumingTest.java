@@ -20,7 +20,7 @@ class ConsumingTest {
     private static final TopicPartition FIRST = new TopicPartition("log", 0);
 
     private final MockConsumer<Void, Long> driver = new MockConsumer<>("earliest");
-    private final Consuming consumer = new Consuming("log", driver, Duration.ofMillis(50));
+    private final TopicConsumer consumer = new TopicConsumer("log", driver, Duration.ofMillis(50));
 
     private void oneMessageComes() throws DefiniteFailure {
         consumer.assign(List.of(0));

@@ -35,7 +35,7 @@ class ProducingTest {
                             : CompletableFuture.failedFuture(answer.exception());
                 }
             };
-    private final Producing once = new Producing("log", true, id -> driver);
+    private final TopicProducer once = new TopicProducer("log", true, id -> driver);
 
     @ParameterizedTest
     @CsvSource({
@@ -51,7 +51,7 @@ class ProducingTest {
         answer = error;
         assertThat(catchThrowable(() -> once.send(MESSAGE)))
                 .isInstanceOf(failed ? DefiniteFailure.class : KafkaException.class);
-        assertThatThrownBy(() -> new Producing("log", false, id -> driver).send(MESSAGE))
+        assertThatThrownBy(() -> new TopicProducer("log", false, id -> driver).send(MESSAGE))
                 .isSameAs(error.exception());
     }
 

@@ -39,11 +39,11 @@ record Admin(Node node, int port, Duration timeout) {
     }
 
     Document run(Document command) throws DefiniteFailure, IOException {
-        return run(Member.ADMIN, command);
+        return run(MemberConnection.ADMIN, command);
     }
 
     List<Document> find(String database, Document find) throws DefiniteFailure, IOException {
-        return Member.found(run(database, find));
+        return MemberConnection.found(run(database, find));
     }
 
     Document run(String database, Document command) throws DefiniteFailure, IOException {
@@ -59,7 +59,7 @@ record Admin(Node node, int port, Duration timeout) {
             socket.setSoTimeout(millis);
             socket.connect(node.fromHere(port), millis);
             socket.getOutputStream().write(request.array());
-            return Outcomes.require(command, reply(new DataInputStream(socket.getInputStream())));
+            return ReplyClassifier.require(command, reply(new DataInputStream(socket.getInputStream())));
         }
     }
 

@@ -83,19 +83,20 @@ record Chunks(Admin router, String oneShard, String otherShard) {
     }
 
     private int count(String collection, Document filter) throws DefiniteFailure, IOException {
-        return Outcomes.number(
-                router.run(Member.DATABASE, new Document("count", collection).append("query", filter)), "n");
+        return ReplyClassifier.number(
+                router.run(MemberConnection.DATABASE, new Document("count", collection).append("query", filter)), "n");
     }
 
     private static String namespace(String collection) {
-        return Member.DATABASE + "." + collection;
+        return MemberConnection.DATABASE + "." + collection;
     }
 
     /** The collection's chunks that match the filter, beginning with the one that has been unchanged for longest. */
     private List<Document> chunks(String collection, Document filter) throws DefiniteFailure, IOException {
-        Document entry = router.find(CONFIG, Member.find("collections", new Document("_id", namespace(collection))))
+        Document entry = router.find(
+                        CONFIG, MemberConnection.find("collections", new Document("_id", namespace(collection))))
                 .get(0);
-        Document find = Member.find("chunks", new Document(filter).append("uuid", entry.get("uuid")));
+        Document find = MemberConnection.find("chunks", new Document(filter).append("uuid", entry.get("uuid")));
         return router.find(CONFIG, find.append("sort", new Document("lastmod", 1)));
     }
 }

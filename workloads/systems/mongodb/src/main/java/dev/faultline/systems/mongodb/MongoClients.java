@@ -60,7 +60,7 @@ public final class MongoClients implements Registers.Offered, Sets.Offered, Tran
 
     @Override
     public Transactions transactions(Node node, Options options, Duration timeout) throws Exception {
-        Member member = connect(node, options, timeout);
+        MemberConnection member = connect(node, options, timeout);
         try {
             member.createOnPrimary(List.of(MongoTransactions.ROWS, MongoTransactions.LISTS));
             return new MongoTransactions(member);
@@ -70,8 +70,8 @@ public final class MongoClients implements Registers.Offered, Sets.Offered, Tran
         }
     }
 
-    private Member connect(Node node, Options options, Duration timeout) {
-        return new Member(settings(node), Concerns.of(options, timeout), timeout);
+    private MemberConnection connect(Node node, Options options, Duration timeout) {
+        return new MemberConnection(settings(node), Concerns.of(options, timeout), timeout);
     }
 
     private MongoClientSettings.Builder settings(Node node) {
@@ -79,7 +79,8 @@ public final class MongoClients implements Registers.Offered, Sets.Offered, Tran
                 .applyToClusterSettings(cluster -> cluster.hosts(List.of(new ServerAddress(server.apply(node)))));
         if (login.hasUser()) {
             char[] password = login.password().orElse("").toCharArray();
-            settings.credential(MongoCredential.createCredential(login.user().orElse(""), Member.ADMIN, password));
+            settings.credential(
+                    MongoCredential.createCredential(login.user().orElse(""), MemberConnection.ADMIN, password));
         }
         // The context checks the name of the service. The driver would check the address that it connects to.
         login.tls()

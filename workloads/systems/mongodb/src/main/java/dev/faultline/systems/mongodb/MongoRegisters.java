@@ -7,7 +7,7 @@ import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 
 /** Registers as documents. A compare-and-set is an update whose filter names the expected value. */
-record MongoRegisters(Member member) implements Registers {
+record MongoRegisters(MemberConnection member) implements Registers {
     static final String REGISTERS = "registers";
     private static final String VALUE = "value";
 
@@ -21,13 +21,13 @@ record MongoRegisters(Member member) implements Registers {
 
     @Override
     public void write(String key, long value) throws Exception {
-        member.write(Member.update(REGISTERS, new Document("_id", key), setTo(value), true));
+        member.write(MemberConnection.update(REGISTERS, new Document("_id", key), setTo(value), true));
     }
 
     @Override
     public boolean compareAndSet(String key, long expected, long value) throws Exception {
         Document filter = new Document("_id", key).append(VALUE, expected);
-        return member.write(Member.update(REGISTERS, filter, setTo(value), false)) == 1;
+        return member.write(MemberConnection.update(REGISTERS, filter, setTo(value), false)) == 1;
     }
 
     private static Document setTo(long value) {

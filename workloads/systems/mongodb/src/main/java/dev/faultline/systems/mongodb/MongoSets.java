@@ -6,7 +6,7 @@ import java.util.List;
 import org.bson.Document;
 
 /** A set as a collection with one document for each element. */
-record MongoSets(Member member) implements Sets {
+record MongoSets(MemberConnection member) implements Sets {
     static final String ELEMENTS = "elements";
 
     @Override

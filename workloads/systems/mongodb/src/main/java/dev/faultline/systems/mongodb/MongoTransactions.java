@@ -18,12 +18,12 @@ final class MongoTransactions implements Transactions {
 
     private static final String VALUE = "value";
 
-    private final Member member;
+    private final MemberConnection member;
 
     /** The number of the latest transaction in the member's session. A higher one aborts any that is still open. */
     private long number;
 
-    MongoTransactions(Member member) {
+    MongoTransactions(MemberConnection member) {
         this.member = member;
     }
 
@@ -69,7 +69,9 @@ final class MongoTransactions implements Transactions {
 
         void end(String command, Document concern) throws DefiniteFailure, IOException {
             if (open) {
-                member.run(Member.ADMIN, numbered(new Document(command, 1)).append("writeConcern", concern));
+                member.run(
+                        MemberConnection.ADMIN,
+                        numbered(new Document(command, 1)).append("writeConcern", concern));
             }
         }
 
@@ -84,7 +86,7 @@ final class MongoTransactions implements Transactions {
         @Override
         public Map<Long, Long> read(Collection<Long> rows) throws Exception {
             Document filter = new Document("_id", new Document("$in", List.copyOf(rows)));
-            return Member.found(run(Member.find(ROWS, filter))).stream()
+            return MemberConnection.found(run(MemberConnection.find(ROWS, filter))).stream()
                     .collect(Collectors.toMap(row -> row.getLong("_id"), row -> row.getLong(VALUE)));
         }
 
@@ -95,7 +97,7 @@ final class MongoTransactions implements Transactions {
 
         @Override
         public List<Long> list(long list) throws Exception {
-            List<Document> found = Member.found(run(Member.find(LISTS, new Document("_id", list))));
+            List<Document> found = MemberConnection.found(run(MemberConnection.find(LISTS, new Document("_id", list))));
             return UnreadableData.singleRow(found, list)
                     .map(document -> List.copyOf(document.getList(VALUE, Long.class)))
                     .orElse(List.of());
@@ -108,7 +110,7 @@ final class MongoTransactions implements Transactions {
 
         private void change(String collection, long id, String operator, long value) throws Exception {
             Document change = new Document(operator, new Document(VALUE, value));
-            run(Member.update(collection, new Document("_id", id), change, true));
+            run(MemberConnection.update(collection, new Document("_id", id), change, true));
         }
     }
 

@@ -80,7 +80,7 @@ record ReplicaSet(String name, int port, String role, int firstPrimary) {
 
     /** The reply to {@code hello} cannot show this, because a restarted member answers before it has loaded its configuration. */
     private static boolean isInitiated(Admin member) throws DefiniteFailure, IOException {
-        return !member.find("local", Member.find("system.replset", new Document()))
+        return !member.find("local", MemberConnection.find("system.replset", new Document()))
                 .isEmpty();
     }
 

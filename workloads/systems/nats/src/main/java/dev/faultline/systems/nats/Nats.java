@@ -197,7 +197,7 @@ public final class Nats
 
     @Override
     public boolean ready(Node node) {
-        return Groups.view(node, PROBE_TIMEOUT).isPresent();
+        return RaftGroups.view(node, PROBE_TIMEOUT).isPresent();
     }
 
     @Override
@@ -207,7 +207,7 @@ public final class Nats
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        return Groups.of(cluster.nodes(), PROBE_TIMEOUT).leader();
+        return RaftGroups.of(cluster.nodes(), PROBE_TIMEOUT).leader();
     }
 
     @Override
@@ -222,7 +222,7 @@ public final class Nats
 
     @Override
     public Optional<String> recovered(Cluster cluster, Duration timeout) {
-        return Groups.of(cluster.nodes(), timeout).amiss();
+        return RaftGroups.of(cluster.nodes(), timeout).amiss();
     }
 
     @Override
@@ -236,7 +236,7 @@ public final class Nats
      */
     @Override
     public boolean hasGivenUpDisk(Node node) {
-        return Groups.isTurnedOff(node, CREATE_TIMEOUT)
+        return RaftGroups.isTurnedOff(node, CREATE_TIMEOUT)
                 || process(node)
                         .filter(process -> node.shell()
                                         .exec("grep", "-qiE", writeErrorOf(process), LOG)

@@ -17,17 +17,17 @@ class GroupsTest {
             .toList();
 
     /** @param leaders of the stream in use, as each node that answers tells */
-    private static Groups told(boolean current, String... leaders) throws IOException {
-        List<Groups.Group> told = new ArrayList<>();
+    private static RaftGroups told(boolean current, String... leaders) throws IOException {
+        List<RaftGroups.Group> told = new ArrayList<>();
         for (int i = 0; i < leaders.length; i++) {
-            told.addAll(Groups.parse(NODES.get(i), JSON.readTree("""
+            told.addAll(RaftGroups.parse(NODES.get(i), JSON.readTree("""
                     {"meta_cluster": {"leader": "n1"}, "account_details": [{"stream_detail": [
                       {"name": "idle", "cluster": {"leader": "n1"}, "state": {"last_seq": 0}},
                       {"name": "used", "cluster": {"leader": "%s"}, "state": {"last_seq": 9},
                        "consumer_detail": [{"name": "c", "cluster": {"leader": "n1", "replicas": [{"current": %b}]}}]}]}]}
                     """.formatted(leaders[i], current))));
         }
-        return new Groups(NODES, told);
+        return new RaftGroups(NODES, told);
     }
 
     @Test

@@ -86,9 +86,9 @@ public final class RabbitMq
     @Override
     public void start(Node node, Cluster cluster, Options options, boolean fresh) {
         if (fresh) {
-            Server.configure(node, cluster.nodes());
+            ServerConfiguration.configure(node, cluster.nodes());
         }
-        node.shell().daemon(LOG, Server.command(node));
+        node.shell().daemon(LOG, ServerConfiguration.command(node));
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class RabbitMq
         int nodes = cluster.nodes().size();
         boolean mirrored = options.get(TYPE).equals("mirrored");
         if (mirrored) {
-            new Broker(first, CREATE_TIMEOUT).mirror(quorum(nodes), options.get(SYNC));
+            new BrokerStatus(first, CREATE_TIMEOUT).mirror(quorum(nodes), options.get(SYNC));
         }
         try (RabbitQueues queues = new RabbitQueues(first, CREATE_TIMEOUT)) {
             queues.declare(
@@ -127,7 +127,7 @@ public final class RabbitMq
 
     @Override
     public boolean ready(Node node) {
-        return new Broker(node, PROBE_TIMEOUT).greets();
+        return new BrokerStatus(node, PROBE_TIMEOUT).greets();
     }
 
     @Override
@@ -137,9 +137,12 @@ public final class RabbitMq
 
     @Override
     public Optional<Node> leader(Cluster cluster) {
-        List<String> named = cluster.map(cluster.nodes(), node -> new Broker(node, LEADER_TIMEOUT).leader());
+        List<String> named = cluster.map(cluster.nodes(), node -> new BrokerStatus(node, LEADER_TIMEOUT).leader());
         return cluster.nodes().stream()
-                .filter(node -> named.stream().filter(Server.name(node)::equals).count() >= quorum(named.size()))
+                .filter(node -> named.stream()
+                                .filter(ServerConfiguration.name(node)::equals)
+                                .count()
+                        >= quorum(named.size()))
                 .findFirst();
     }
 
@@ -158,19 +161,19 @@ public final class RabbitMq
         return SystemUnderTest.super
                 .recovered(cluster, timeout)
                 .or(() -> cluster.nodes().stream()
-                        .flatMap(node -> new Broker(node, timeout)
+                        .flatMap(node -> new BrokerStatus(node, timeout)
                                 .problem(cluster.nodes().size()).stream())
                         .findFirst());
     }
 
     @Override
     public String dataDirectory() {
-        return Server.DATA;
+        return ServerConfiguration.DATA;
     }
 
     @Override
     public boolean hasGivenUpDisk(Node node) {
-        return new Broker(node, CREATE_TIMEOUT).hasGivenUpDisk();
+        return new BrokerStatus(node, CREATE_TIMEOUT).hasGivenUpDisk();
     }
 
     @Override

@@ -9,7 +9,7 @@ import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.MessageProperties;
 import dev.faultline.harness.client.BrokerQueues;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class RabbitQueues implements BrokerQueues {
     /** After two missed heartbeats, the broker drops a client and redelivers its unacknowledged messages. */
     private static final int HEARTBEAT_SECONDS = 5;
 
-    private final Broker broker;
+    private final BrokerStatus broker;
     private final int timeoutMillis;
     private final Connection connection;
     private final Channel channel;
@@ -43,7 +43,7 @@ final class RabbitQueues implements BrokerQueues {
     private volatile boolean refused;
 
     RabbitQueues(Node node, Duration timeout) throws IOException, TimeoutException {
-        this.broker = new Broker(node, timeout);
+        this.broker = new BrokerStatus(node, timeout);
         this.timeoutMillis = (int) Math.max(1, timeout.toMillis());
         this.connection = connect(node.fromHere(RabbitMq.CLIENT_PORT), timeoutMillis);
         try {
@@ -67,7 +67,7 @@ final class RabbitQueues implements BrokerQueues {
         factory.setConnectionTimeout(timeoutMillis);
         factory.setHandshakeTimeout(2 * timeoutMillis); // half of it for each step
         factory.setChannelRpcTimeout(timeoutMillis);
-        factory.setThreadFactory(work -> Daemons.create("rabbitmq client", work));
+        factory.setThreadFactory(work -> DaemonThreads.create("rabbitmq client", work));
         return factory.newConnection();
     }
 

@@ -9,7 +9,7 @@ import dev.faultline.systems.redis.Shard.Server;
 import java.util.List;
 
 /** The initial configuration of a node's two servers, and the scripts that start them and join them to the cluster. */
-record ClusterFiles(Programs programs, Node node, List<Node> nodes, Options options) {
+record ClusterFiles(RedisBinaries programs, Node node, List<Node> nodes, Options options) {
     static final Option FAILOVER = Option.oneOf(
             "failover",
             "yes: a replica replaces an unreachable primary; no: the"

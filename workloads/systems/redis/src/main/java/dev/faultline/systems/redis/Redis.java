@@ -46,7 +46,7 @@ public class Redis
     private static final String SENTINEL_LOG = "/var/log/faultline/sentinel.log";
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
-    private final Programs programs;
+    private final RedisBinaries programs;
     private final RedisStatus status = new RedisStatus();
     private final RedisClients clients =
             new RedisClients(node -> RedisServer.at(URI.create("redis://" + node.endpoint(PORT))), 0);
@@ -57,7 +57,7 @@ public class Redis
 
     /** @param fork the name of a fork of Redis, which is the name of its image and the prefix of its programs' names */
     protected Redis(String fork) {
-        this.programs = new Programs(fork);
+        this.programs = new RedisBinaries(fork);
     }
 
     @Override
@@ -165,7 +165,7 @@ public class Redis
 
     @Override
     public Optional<String> recovered(Cluster cluster, Duration timeout) {
-        return Recovery.amiss(
+        return RecoveryCheck.amiss(
                 cluster.nodes(),
                 views(cluster, timeout),
                 AllAtOnce.map(cluster.nodes(), node -> status.role(node, timeout)).stream()

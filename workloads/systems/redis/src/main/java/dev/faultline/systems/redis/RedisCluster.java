@@ -41,7 +41,7 @@ public class RedisCluster
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final Programs programs;
+    private final RedisBinaries programs;
 
     public RedisCluster() {
         this("redis");
@@ -49,7 +49,7 @@ public class RedisCluster
 
     /** @param fork as for {@link Redis#Redis(String)} */
     protected RedisCluster(String fork) {
-        this.programs = new Programs(fork);
+        this.programs = new RedisBinaries(fork);
     }
 
     @Override

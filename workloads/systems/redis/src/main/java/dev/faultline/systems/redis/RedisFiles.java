@@ -96,7 +96,7 @@ record RedisFiles(Node node, Cluster cluster, boolean durable, String appendfsyn
      * Starts a sentinel once the first primary has all its replicas, or after ten seconds. A sentinel that started
      * earlier would know no replica to promote until its next poll, ten seconds later.
      */
-    String sentinelOnceReplicated(Programs programs) {
+    String sentinelOnceReplicated(RedisBinaries programs) {
         return """
                 for i in $(seq 100); do
                   [ "$(%s -h %s -p %d info replication | grep -c state=online)" -ge %d ] && break

@@ -28,14 +28,14 @@ final class RedisTransactions extends KeyValueTransactions<RedisConnection> {
 
     @Override
     protected Steps begin(RedisConnection connection) {
-        return new Watching(connection);
+        return new WatchedSteps(connection);
     }
 
-    private final class Watching implements Steps {
+    private final class WatchedSteps implements Steps {
         private final RedisConnection connection;
         private final Set<String> watched = new HashSet<>();
 
-        Watching(RedisConnection connection) {
+        WatchedSteps(RedisConnection connection) {
             this.connection = connection;
         }
 

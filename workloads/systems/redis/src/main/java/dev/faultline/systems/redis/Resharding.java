@@ -25,7 +25,7 @@ final class Resharding {
 
     private Resharding() {}
 
-    static void start(Programs programs, List<Node> nodes) throws IOException {
+    static void start(RedisBinaries programs, List<Node> nodes) throws IOException {
         Node first = nodes.get(0);
         first.shell().upload(Resources.bytes(Resharding.class, "reshard.sh"), SCRIPT, 0644);
         String slots = Slots.used().stream().map(String::valueOf).collect(Collectors.joining(" "));

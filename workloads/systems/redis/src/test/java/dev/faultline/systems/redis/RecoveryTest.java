@@ -32,7 +32,7 @@ class RecoveryTest {
     }
 
     private Optional<String> amiss() {
-        return Recovery.amiss(nodes, views, roles);
+        return RecoveryCheck.amiss(nodes, views, roles);
     }
 
     @Test

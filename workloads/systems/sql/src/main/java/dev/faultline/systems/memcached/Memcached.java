@@ -53,12 +53,12 @@ public final class Memcached implements SystemUnderTest, Killable, Stoppable, Pa
 
     @Override
     public List<Option> options() {
-        return Policy.OPTIONS;
+        return CachePolicy.OPTIONS;
     }
 
     @Override
     public void requireConsistent(Options options) {
-        Policy.of(options);
+        CachePolicy.of(options);
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class Memcached implements SystemUnderTest, Killable, Stoppable, Pa
     /** Each key has one server, without which it cannot be written. */
     @Override
     public int quorum(int nodes, String workload, Options options) {
-        return Policy.of(options).rehashes() ? 1 : nodes;
+        return CachePolicy.of(options).rehashes() ? 1 : nodes;
     }
 
     /** {@code memcached 1.6.18}. */
@@ -144,8 +144,9 @@ public final class Memcached implements SystemUnderTest, Killable, Stoppable, Pa
     @Override
     public Caches caches(Node node, Options options, Duration timeout) throws Exception {
         List<Node> nodes = Objects.requireNonNull(pools.get(node.address()), "not started");
-        Policy policy = Policy.of(options);
+        CachePolicy policy = CachePolicy.of(options);
         Pool pool = new Pool(nodes, policy.rehashes(), timeout.dividedBy(4), Clock.system());
-        return new LookAside(pool, database.registers(nodes.get(0), databaseOptions, timeout), policy, Clock.system());
+        return new LookAsideClient(
+                pool, database.registers(nodes.get(0), databaseOptions, timeout), policy, Clock.system());
     }
 }

@@ -86,10 +86,10 @@ class LookAsideTest {
     }
 
     private Caches client(Map<String, String> given) {
-        Policy policy = Policy.of(Options.resolve(Policy.OPTIONS, given));
+        CachePolicy policy = CachePolicy.of(Options.resolve(CachePolicy.OPTIONS, given));
         Pool pool = new Pool(
                 List.of(first.as("n1"), second.as("n2")), policy.rehashes(), Duration.ofSeconds(5), new Time());
-        Caches client = new LookAside(pool, new Database(rows), policy, new Time());
+        Caches client = new LookAsideClient(pool, new Database(rows), policy, new Time());
         clients.add(client);
         return client;
     }

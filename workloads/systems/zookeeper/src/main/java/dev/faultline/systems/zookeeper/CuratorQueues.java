@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Queues that use Curator's {@link SimpleDistributedQueue}. The recipe lists the elements once, and reports an empty
  * queue if it can take none of them. That is wrong if the list was stale, or if more elements arrived while other
- * clients took the listed ones. With {@link Reads#QUORUM}, a quorum read must confirm that the queue is empty.
+ * clients took the listed ones. With {@link ReadMode#QUORUM}, a quorum read must confirm that the queue is empty.
  */
 final class CuratorQueues implements Queues {
     private final ZooKeeperEndpoint endpoint;
-    private final Reads reads;
+    private final ReadMode reads;
     private final Duration timeout;
     private CuratorSession session;
 
-    CuratorQueues(ZooKeeperEndpoint endpoint, Reads reads, Duration timeout) throws Exception {
+    CuratorQueues(ZooKeeperEndpoint endpoint, ReadMode reads, Duration timeout) throws Exception {
         this.endpoint = endpoint;
         this.reads = reads;
         this.timeout = timeout;
@@ -39,12 +39,12 @@ final class CuratorQueues implements Queues {
     public @Nullable Long dequeue(String queue) throws Exception {
         String path = call(() -> reach(queue));
         SimpleDistributedQueue recipe = new SimpleDistributedQueue(session.curator(), path);
-        if (reads == Reads.SYNC) {
+        if (reads == ReadMode.SYNC) {
             // Returns at once, but a server answers the requests of a session in order.
             session.curator().sync().forPath(path);
         }
         byte[] head = recipe.poll();
-        while (head == null && reads == Reads.QUORUM && !call(() -> isEmpty(path))) {
+        while (head == null && reads == ReadMode.QUORUM && !call(() -> isEmpty(path))) {
             head = recipe.poll();
         }
         return head == null ? null : Long.valueOf(new String(head, UTF_8));

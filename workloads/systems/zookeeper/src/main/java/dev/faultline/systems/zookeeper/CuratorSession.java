@@ -1,7 +1,7 @@
 package dev.faultline.systems.zookeeper;
 
 import dev.faultline.harness.client.DefiniteFailure;
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -106,6 +106,6 @@ final class CuratorSession implements AutoCloseable {
     public void close() {
         over = true;
         relay.ifPresent(Relay::close);
-        Daemons.start("closing curator", curator::close);
+        DaemonThreads.start("closing curator", curator::close);
     }
 }

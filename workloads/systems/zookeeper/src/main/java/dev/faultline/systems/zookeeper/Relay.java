@@ -1,6 +1,6 @@
 package dev.faultline.systems.zookeeper;
 
-import dev.faultline.harness.internal.Daemons;
+import dev.faultline.harness.internal.DaemonThreads;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -173,12 +173,12 @@ final class Relay implements AutoCloseable {
     }
 
     /** A task that runs until a socket is closed. */
-    private interface Passing {
+    private interface SocketTask {
         void run() throws IOException;
     }
 
-    private static void inBackground(Passing passing) {
-        Daemons.start("zookeeper relay", () -> {
+    private static void inBackground(SocketTask passing) {
+        DaemonThreads.start("zookeeper relay", () -> {
             try {
                 passing.run();
             } catch (IOException e) {

@@ -195,7 +195,7 @@ public final class ZooKeeper
 
     private static Registers connect(Node node, Duration timeout) throws Exception {
         return new ZooKeeperRegisters(
-                ZooKeeperEndpoint.plain(node.endpoint(Ensemble.CLIENT_PORT)), Reads.QUORUM, timeout);
+                ZooKeeperEndpoint.plain(node.endpoint(Ensemble.CLIENT_PORT)), ReadMode.QUORUM, timeout);
     }
 
     @Override

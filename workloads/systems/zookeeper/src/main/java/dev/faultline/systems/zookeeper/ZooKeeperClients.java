@@ -42,7 +42,7 @@ public final class ZooKeeperClients
 
     /** The options of these clients. */
     public static List<Option> options() {
-        return List.of(Reads.OPTION, KeyValueTransactions.option(Isolation.SERIALIZABLE, Isolation.READ_COMMITTED));
+        return List.of(ReadMode.OPTION, KeyValueTransactions.option(Isolation.SERIALIZABLE, Isolation.READ_COMMITTED));
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class ZooKeeperClients
     @Override
     public Registers registers(Node node, Options options, Duration timeout) throws Exception {
         boolean deletes = "yes".equals(options.all().get("deletes"));
-        return new ZooKeeperRegisters(endpoint.apply(node), Reads.of(options), deletes, timeout);
+        return new ZooKeeperRegisters(endpoint.apply(node), ReadMode.of(options), deletes, timeout);
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class ZooKeeperClients
 
     @Override
     public Sets sets(Node node, Options options, Duration timeout) throws Exception {
-        return new ZooKeeperSets(endpoint.apply(node), Reads.of(options), timeout);
+        return new ZooKeeperSets(endpoint.apply(node), ReadMode.of(options), timeout);
     }
 
     @Override
@@ -73,13 +73,13 @@ public final class ZooKeeperClients
 
     @Override
     public ReadGuarantee readGuarantee(Options options) {
-        return Reads.of(options) == Reads.QUORUM ? ReadGuarantee.LINEARIZABLE : ReadGuarantee.MAY_BE_STALE;
+        return ReadMode.of(options) == ReadMode.QUORUM ? ReadGuarantee.LINEARIZABLE : ReadGuarantee.MAY_BE_STALE;
     }
 
     @Override
     public Transactions transactions(Node node, Options options, Duration timeout) throws Exception {
         return new ZooKeeperTransactions(
-                endpoint.apply(node), KeyValueTransactions.isolation(options), Reads.of(options), timeout);
+                endpoint.apply(node), KeyValueTransactions.isolation(options), ReadMode.of(options), timeout);
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class ZooKeeperClients
 
     @Override
     public Queues queues(Node node, Options options, Duration timeout) throws Exception {
-        return new CuratorQueues(endpoint.apply(node), Reads.of(options), timeout);
+        return new CuratorQueues(endpoint.apply(node), ReadMode.of(options), timeout);
     }
 
     @Override

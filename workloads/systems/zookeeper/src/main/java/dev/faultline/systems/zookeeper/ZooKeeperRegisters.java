@@ -32,15 +32,15 @@ final class ZooKeeperRegisters implements Registers {
     }
 
     private final ZooKeeperSession session;
-    private final Reads reads;
+    private final ReadMode reads;
     private final boolean deletes;
 
-    ZooKeeperRegisters(ZooKeeperEndpoint endpoint, Reads reads, Duration timeout) throws Exception {
+    ZooKeeperRegisters(ZooKeeperEndpoint endpoint, ReadMode reads, Duration timeout) throws Exception {
         this(endpoint, reads, false, timeout);
     }
 
     /** @param deletes whether any client deletes registers */
-    ZooKeeperRegisters(ZooKeeperEndpoint endpoint, Reads reads, boolean deletes, Duration timeout) throws Exception {
+    ZooKeeperRegisters(ZooKeeperEndpoint endpoint, ReadMode reads, boolean deletes, Duration timeout) throws Exception {
         this.deletes = deletes;
         this.session = new ZooKeeperSession(endpoint, timeout);
         this.reads = reads;

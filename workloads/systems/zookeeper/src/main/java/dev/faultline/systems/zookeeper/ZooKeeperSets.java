@@ -9,9 +9,9 @@ final class ZooKeeperSets implements Sets {
     private static final String PREFIX = "element-";
 
     private final ZooKeeperSession session;
-    private final Reads reads;
+    private final ReadMode reads;
 
-    ZooKeeperSets(ZooKeeperEndpoint endpoint, Reads reads, Duration timeout) throws Exception {
+    ZooKeeperSets(ZooKeeperEndpoint endpoint, ReadMode reads, Duration timeout) throws Exception {
         this.session = new ZooKeeperSession(endpoint, timeout);
         this.reads = reads;
     }

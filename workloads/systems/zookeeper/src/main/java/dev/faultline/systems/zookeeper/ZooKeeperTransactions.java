@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * even if the transaction writes nothing.
  */
 final class ZooKeeperTransactions extends KeyValueTransactions<ZooKeeperSession> {
-    private final Reads reads;
+    private final ReadMode reads;
 
-    ZooKeeperTransactions(ZooKeeperEndpoint endpoint, Isolation isolation, Reads reads, Duration timeout)
+    ZooKeeperTransactions(ZooKeeperEndpoint endpoint, Isolation isolation, ReadMode reads, Duration timeout)
             throws Exception {
         super(isolation, () -> new ZooKeeperSession(endpoint, timeout));
         this.reads = reads;

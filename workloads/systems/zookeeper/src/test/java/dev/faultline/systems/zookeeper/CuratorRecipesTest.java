@@ -117,15 +117,15 @@ class CuratorRecipesTest {
 
     @Test
     void the_bare_recipe_calls_a_queue_empty_that_never_was() throws Exception {
-        assertThat(dequeueOvertaken(Reads.SYNC)).isNull();
+        assertThat(dequeueOvertaken(ReadMode.SYNC)).isNull();
     }
 
     @Test
     void through_the_quorum_it_looks_again() throws Exception {
-        assertThat(dequeueOvertaken(Reads.QUORUM)).isEqualTo(2);
+        assertThat(dequeueOvertaken(ReadMode.QUORUM)).isEqualTo(2);
     }
 
-    private @Nullable Long dequeueOvertaken(Reads reads) throws Exception {
+    private @Nullable Long dequeueOvertaken(ReadMode reads) throws Exception {
         try (Queues slow = new CuratorQueues(endpoint, reads, LONG);
                 Queues quick = new CuratorQueues(endpoint, reads, LONG)) {
             quick.enqueue("q", 1);
@@ -139,7 +139,7 @@ class CuratorRecipesTest {
 
     @Test
     void a_dequeue_whose_connection_breaks_is_unknown_and_not_tried_again() throws Exception {
-        try (Queues queues = new CuratorQueues(endpoint, Reads.QUORUM, LONG)) {
+        try (Queues queues = new CuratorQueues(endpoint, ReadMode.QUORUM, LONG)) {
             queues.enqueue("q", 1);
             before.put(OpCode.delete, request -> request.cnxn.close(ServerCnxn.DisconnectReason.UNKNOWN));
             assertThatThrownBy(() -> queues.dequeue("q")).isInstanceOf(KeeperException.ConnectionLossException.class);
@@ -148,7 +148,7 @@ class CuratorRecipesTest {
 
     @Test
     void a_dequeue_that_only_made_sure_of_an_empty_queue_has_taken_nothing() throws Exception {
-        try (Queues queues = new CuratorQueues(endpoint, Reads.QUORUM, LONG)) {
+        try (Queues queues = new CuratorQueues(endpoint, ReadMode.QUORUM, LONG)) {
             before.put(OpCode.setData, request -> request.cnxn.close(ServerCnxn.DisconnectReason.UNKNOWN));
             assertThatThrownBy(() -> queues.dequeue("q")).isInstanceOf(DefiniteFailure.class);
         }

@@ -51,7 +51,7 @@ class ZooKeeperRegistersTest {
         server.close();
     }
 
-    private void with(Reads reads, Call call) throws Exception {
+    private void with(ReadMode reads, Call call) throws Exception {
         try (Registers registers = new ZooKeeperRegisters(server.endpoint(), reads, TIMEOUT)) {
             call.on(registers);
         }
@@ -59,7 +59,7 @@ class ZooKeeperRegistersTest {
 
     @Test
     void a_swap_does_not_mistake_a_recreated_node_for_the_one_that_it_read() throws Exception {
-        try (Registers registers = new ZooKeeperRegisters(server.endpoint(), Reads.QUORUM, true, TIMEOUT)) {
+        try (Registers registers = new ZooKeeperRegisters(server.endpoint(), ReadMode.QUORUM, true, TIMEOUT)) {
             registers.write("1", 5);
             server.recreatedElsewhere(PATH, 7);
             assertThat(registers.compareAndSet("1", 5, 6)).isFalse();
@@ -72,8 +72,8 @@ class ZooKeeperRegistersTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Reads.class)
-    void registers_hold_what_was_written_and_swap_what_they_hold(Reads reads) throws Exception {
+    @EnumSource(ReadMode.class)
+    void registers_hold_what_was_written_and_swap_what_they_hold(ReadMode reads) throws Exception {
         with(reads, registers -> {
             assertThat(registers.read("1")).isNull();
             assertThat(registers.compareAndSet("1", 4, 6)).isFalse();
@@ -86,7 +86,8 @@ class ZooKeeperRegistersTest {
 
     @ParameterizedTest
     @CsvSource({"QUORUM, 6", "SYNC, 5", "PLAIN, 5"})
-    void only_a_write_of_its_own_shows_a_session_what_others_wrote_elsewhere(Reads reads, long seen) throws Exception {
+    void only_a_write_of_its_own_shows_a_session_what_others_wrote_elsewhere(ReadMode reads, long seen)
+            throws Exception {
         with(reads, registers -> {
             registers.write("1", 5);
             server.writtenElsewhere(PATH, 6);
@@ -95,8 +96,8 @@ class ZooKeeperRegistersTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Reads.class)
-    void a_mismatch_is_told_only_of_a_current_value(Reads reads) throws Exception {
+    @EnumSource(ReadMode.class)
+    void a_mismatch_is_told_only_of_a_current_value(ReadMode reads) throws Exception {
         with(reads, registers -> {
             registers.write("1", 5);
             server.writtenElsewhere(PATH, 6);
@@ -114,7 +115,7 @@ class ZooKeeperRegistersTest {
     @Test
     void a_first_write_that_another_one_forestalled_has_not_happened() throws Exception {
         server.contested = PATH;
-        with(Reads.QUORUM, registers -> {
+        with(ReadMode.QUORUM, registers -> {
             assertThatThrownBy(() -> registers.write("1", 5)).isInstanceOf(DefiniteFailure.class);
             assertThat(registers.read("1")).isZero();
         });
@@ -126,7 +127,7 @@ class ZooKeeperRegistersTest {
             String name, String request, Call call) throws Exception {
         server.breaksTheConnection = true;
         with(
-                Reads.QUORUM,
+                ReadMode.QUORUM,
                 registers -> assertThatThrownBy(() -> call.on(registers)).isNotInstanceOf(DefiniteFailure.class));
         assertThat(server.requests).containsExactly(request);
     }

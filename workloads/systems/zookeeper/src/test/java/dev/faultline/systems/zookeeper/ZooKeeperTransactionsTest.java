@@ -40,10 +40,10 @@ class ZooKeeperTransactionsTest extends TransactionsContract {
 
     @Override
     protected Transactions open(Isolation isolation) throws Exception {
-        return open(isolation, Reads.QUORUM);
+        return open(isolation, ReadMode.QUORUM);
     }
 
-    private Transactions open(Isolation isolation, Reads reads) throws Exception {
+    private Transactions open(Isolation isolation, ReadMode reads) throws Exception {
         return new ZooKeeperTransactions(server.endpoint(), isolation, reads, TIMEOUT);
     }
 
@@ -71,7 +71,7 @@ class ZooKeeperTransactionsTest extends TransactionsContract {
 
     @Test
     void a_serializable_transaction_that_was_shown_something_stale_is_aborted_though_it_only_reads() throws Exception {
-        try (Transactions transactions = open(Isolation.SERIALIZABLE, Reads.PLAIN)) {
+        try (Transactions transactions = open(Isolation.SERIALIZABLE, ReadMode.PLAIN)) {
             transactions.transact(transaction -> {
                 transaction.write(1, 5);
                 return true;
@@ -84,7 +84,7 @@ class ZooKeeperTransactionsTest extends TransactionsContract {
 
     @ParameterizedTest
     @CsvSource({"QUORUM, 6", "SYNC, 5", "PLAIN, 5"})
-    void what_is_not_compared_may_be_stale_unless_it_is_read_through_the_quorum(Reads reads, long seen)
+    void what_is_not_compared_may_be_stale_unless_it_is_read_through_the_quorum(ReadMode reads, long seen)
             throws Exception {
         try (Transactions transactions = open(Isolation.READ_COMMITTED, reads)) {
             transactions.transact(transaction -> {
@@ -110,7 +110,7 @@ class ZooKeeperTransactionsTest extends TransactionsContract {
 
     @Test
     void a_set_holds_what_was_added() throws Exception {
-        try (Sets set = new ZooKeeperSets(server.endpoint(), Reads.QUORUM, TIMEOUT)) {
+        try (Sets set = new ZooKeeperSets(server.endpoint(), ReadMode.QUORUM, TIMEOUT)) {
             assertThat(set.read()).isEmpty();
             set.add(3);
             set.add(-4);

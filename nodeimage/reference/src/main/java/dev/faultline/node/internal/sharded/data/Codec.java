@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 public final class Codec<T> {
 
     private static final Map<Class<?>, Format<?>> BY_HAND = Map.of(
-            Part.class, new Format<>(ByHand::writePart, ByHand::readPart),
-            ReadWriteSet.class, new Format<>(ByHand::writeTransaction, ByHand::readTransaction));
+            TransactionPart.class, new Format<>(FastCodecs::writePart, FastCodecs::readPart),
+            ReadWriteSet.class, new Format<>(FastCodecs::writeTransaction, FastCodecs::readTransaction));
 
     public static final Codec<Request> REQUEST = new Codec<>(Request.class);
     public static final Codec<Answer> ANSWER = new Codec<>(Answer.class);
@@ -75,12 +75,12 @@ public final class Codec<T> {
     private static Format<?> collection(ParameterizedType type) {
         Type[] arguments = type.getActualTypeArguments();
         if (type.getRawType() == List.class) {
-            return arguments[0] == Span.class
-                    ? new Format<>(ByHand::writeSpans, ByHand::readSpans)
+            return arguments[0] == KeySpan.class
+                    ? new Format<>(FastCodecs::writeSpans, FastCodecs::readSpans)
                     : list(format(arguments[0]));
         }
         if (type.getRawType() == SortedMap.class && arguments[0] == Key.class && arguments[1] == Versioned.class) {
-            return new Format<>(ByHand::writeRecords, ByHand::readRecords);
+            return new Format<>(FastCodecs::writeRecords, FastCodecs::readRecords);
         }
         return map(format(arguments[0]), format(arguments[1]), type.getRawType() == SortedMap.class);
     }

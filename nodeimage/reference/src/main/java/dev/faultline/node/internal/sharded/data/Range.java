@@ -1,6 +1,6 @@
 package dev.faultline.node.internal.sharded.data;
 
-/** The {@linkplain Placement positions} that are at least {@code from} and less than {@code to}. */
+/** The {@linkplain KeyPlacement positions} that are at least {@code from} and less than {@code to}. */
 public record Range(long from, long to) {
 
     public static final Range ALL = new Range(0, Long.MAX_VALUE);

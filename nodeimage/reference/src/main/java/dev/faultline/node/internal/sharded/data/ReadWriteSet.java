@@ -10,10 +10,10 @@ import java.util.TreeMap;
  * @param versions of all records that the client found in the spans
  * @param writes the new values; no values delete a record
  */
-public record ReadWriteSet(List<Span> reads, SortedMap<Key, Long> versions, SortedMap<Key, List<Long>> writes) {
+public record ReadWriteSet(List<KeySpan> reads, SortedMap<Key, Long> versions, SortedMap<Key, List<Long>> writes) {
 
     /** A transaction that has only these spans, which are yet to be read. */
-    public static ReadWriteSet reading(List<Span> spans) {
+    public static ReadWriteSet reading(List<KeySpan> spans) {
         return new ReadWriteSet(spans, new TreeMap<>(), new TreeMap<>());
     }
 

@@ -12,7 +12,7 @@ public sealed interface Request {
     // From a client to a router.
 
     /** Answered with the records in these spans. The records of different groups need not be of the same moment. */
-    record Query(List<Span> spans) implements Request {}
+    record Query(List<KeySpan> spans) implements Request {}
 
     /** Answered with the outcome. */
     record Commit(ReadWriteSet transaction) implements Request {}
@@ -40,7 +40,7 @@ public sealed interface Request {
     }
 
     /** Commits a transaction that spans groups. */
-    record BeginTransaction(long id, SortedMap<Integer, Part> parts) implements Begin {}
+    record BeginTransaction(long id, SortedMap<Integer, TransactionPart> parts) implements Begin {}
 
     /** Runs a saga. */
     record BeginSaga(long id, List<Step> steps) implements Begin {}
@@ -54,16 +54,16 @@ public sealed interface Request {
     // To a data group.
 
     /** Answered with the records, once the prepared transactions that are about to write any of them have ended. */
-    record Read(long id, Part part) implements Request {}
+    record Read(long id, TransactionPart part) implements Request {}
 
     /** Answered with the outcome for a part that writes nothing. */
-    record Validate(Part part) implements Request {}
+    record Validate(TransactionPart part) implements Request {}
 
     /** Commits a transaction that has no other participant, and is answered with the outcome. */
-    record CommitOnePhase(long id, Part part) implements Request {}
+    record CommitOnePhase(long id, TransactionPart part) implements Request {}
 
     /** Answered with the vote: {@code PREPARED} for yes, or the reason for no. */
-    record Prepare(long id, Part part, List<Integer> participants) implements Request {}
+    record Prepare(long id, TransactionPart part, List<Integer> participants) implements Request {}
 
     /** The second phase of three-phase commit: all participants have voted yes. */
     record PreCommit(long id) implements Request {}

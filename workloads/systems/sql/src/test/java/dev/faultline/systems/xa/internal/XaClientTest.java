@@ -8,7 +8,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.client.DefiniteFailure;
-import dev.faultline.harness.measure.history.Reply;
+import dev.faultline.harness.measure.history.ReplyCategory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -28,7 +28,7 @@ class XaClientTest {
         "deadlock detected, '', ANSWERED",
         "the database system is shutting down, '', REFUSED"
     })
-    void a_lock_timeout_is_a_conflict_unless_a_branch_is_in_doubt(String error, String inDoubt, Reply expected)
+    void a_lock_timeout_is_a_conflict_unless_a_branch_is_in_doubt(String error, String inDoubt, ReplyCategory expected)
             throws Exception {
         try (ServerSocket manager = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 XaClient client =
@@ -51,7 +51,7 @@ class XaClientTest {
                         1,
                         "n1",
                         thrown.get().getMessage());
-                assertThat(Reply.to(call, Set.of())).isEqualTo(expected);
+                assertThat(ReplyCategory.to(call, Set.of())).isEqualTo(expected);
             }
         }
     }

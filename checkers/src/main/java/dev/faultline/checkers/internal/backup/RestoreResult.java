@@ -1,0 +1,32 @@
+package dev.faultline.checkers.internal.backup;
+
+import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.checkers.verdict.Witness;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of checking a restored state.
+ *
+ * @param shortfall null if the state is no point in the history, or the point is not known
+ */
+public record RestoreResult(Verdict verdict, @Nullable Shortfall shortfall) {
+    /**
+     * How far the restored state is behind.
+     *
+     * @param kept the number of writes that were acknowledged before the first missing one
+     * @param acknowledged the number of all acknowledged writes
+     * @param lag nanoseconds from the acknowledgement of the first missing write to the start of the backup, or 0
+     * @param rpo nanoseconds from the acknowledgement of the first missing write to that of the last write, or 0
+     */
+    public record Shortfall(int kept, int acknowledged, long lag, long rpo) {}
+
+    public static RestoreResult unknown(String cause) {
+        return new RestoreResult(Verdict.unknown(cause), null);
+    }
+
+    static RestoreResult invalid(String summary, List<String> lines, Cited... cited) {
+        return new RestoreResult(Verdict.invalid(Witness.of(summary, lines, cited)), null);
+    }
+}

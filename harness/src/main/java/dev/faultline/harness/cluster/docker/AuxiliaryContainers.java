@@ -1,0 +1,169 @@
+package dev.faultline.harness.cluster.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.command.InspectImageResponse;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.ContainerConfig;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.HostConfig;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.internal.GuestLog;
+import dev.faultline.harness.internal.LogText;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Manages the auxiliary containers (neighbours) of a cluster. */
+final class AuxiliaryContainers {
+    private final DockerClient client;
+    private final Function<String, InspectImageResponse> images;
+    private final UnaryOperator<String> containerOf;
+    private final BiFunction<String, CreateContainerCmd, String> factory;
+    private final String network;
+    private final AddressAllocator addresses;
+    private final Map<String, CreatedContainer> created = new ConcurrentHashMap<>();
+
+    /**
+     * @param check the container's health check, if it has one
+     */
+    private record CreatedContainer(String id, Optional<GuestCheck> check) {}
+
+    /**
+     * Creates no containers yet.
+     *
+     * @param images inspects an image, and pulls it first if necessary
+     * @param containerOf maps a neighbour's name to its container's name
+     * @param factory creates a named container that is removed with the cluster, and returns its ID
+     * @param network the name of the cluster's network
+     */
+    AuxiliaryContainers(
+            DockerClient client,
+            Function<String, InspectImageResponse> images,
+            UnaryOperator<String> containerOf,
+            BiFunction<String, CreateContainerCmd, String> factory,
+            String network,
+            AddressAllocator addresses) {
+        this.client = client;
+        this.images = images;
+        this.containerOf = containerOf;
+        this.factory = factory;
+        this.network = network;
+        this.addresses = addresses;
+    }
+
+    void start(Neighbour neighbour, Cluster cluster, PublishedPorts ports) {
+        try {
+            CreatedContainer container = make(neighbour, cluster, ports);
+            created.put(neighbour.name(), container);
+            client.startContainerCmd(container.id()).exec();
+            ContainerCommand.postStart(client, container.id(), neighbour.name(), neighbour.postStart());
+        } catch (DockerException e) {
+            throw new ProviderException(neighbour.name() + " does not start: " + DockerErrorText.of(e), e);
+        }
+    }
+
+    private CreatedContainer make(Neighbour neighbour, Cluster cluster, PublishedPorts ports) {
+        InspectImageResponse image = images.apply(neighbour.image());
+        CreateContainerCmd command = client.createContainerCmd(Objects.requireNonNull(image.getId()));
+        neighbour.configure(command, cluster);
+        Optional<GuestCheck> check = GuestCheck.takenFrom(
+                command, Optional.ofNullable(image.getConfig()).orElseGet(ContainerConfig::new));
+        HostConfig config = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
+        if (!ports.inside().isEmpty()) {
+            command.withExposedPorts(ports.exposed());
+            config.withPortBindings(ports.bindings());
+        }
+        ContainerHostSettings.of(command, config.withNetworkMode(network), neighbour.name(), neighbour.host());
+        addresses.ofNeighbour(neighbour.host().addressing()).ifPresent(command::withIpv4Address);
+        String id = factory.apply(containerOf.apply(neighbour.name()), command);
+        neighbour.fill(client, id);
+        return new CreatedContainer(id, check);
+    }
+
+    String id(Neighbour neighbour) {
+        return started(neighbour.name()).id();
+    }
+
+    Optional<String> address(String name) {
+        return client
+                .inspectContainerCmd(started(name).id())
+                .exec()
+                .getNetworkSettings()
+                .getNetworks()
+                .values()
+                .stream()
+                .map(ContainerNetwork::getIpAddress)
+                .filter(address -> address != null && !address.isEmpty())
+                .findFirst();
+    }
+
+    private CreatedContainer started(String name) {
+        CreatedContainer container = created.get(name);
+        if (container == null) {
+            throw new ProviderException(name + " was not started", null);
+        }
+        return container;
+    }
+
+    Optional<GuestCheck> check(Neighbour neighbour) {
+        return started(neighbour.name()).check();
+    }
+
+    /** Returns the containers of the neighbours that have ended, which can then be started again. */
+    List<String> forgetEnded() {
+        List<String> ended = names().stream()
+                .filter(name -> exit(started(name).id()).isPresent())
+                .toList();
+        List<String> ids = ended.stream().map(name -> started(name).id()).toList();
+        ended.forEach(created::remove);
+        return ids;
+    }
+
+    List<String> names() {
+        return created.keySet().stream().sorted().toList();
+    }
+
+    void copyLog(String name, int lines, OutputStream to) throws IOException {
+        GuestLog.copy(client, started(name).id(), lines, to);
+    }
+
+    List<String> lastLines(Neighbour neighbour) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        try {
+            copyLog(neighbour.name(), LogText.LINES_SEARCHED, output);
+        } catch (DockerException | IOException e) {
+            return List.of("its log cannot be read: " + e.getMessage());
+        }
+        return LogText.summary(output.toString(StandardCharsets.UTF_8).lines().toList(), Excerpts.LOG_LINES).stream()
+                .map(String::strip)
+                .toList();
+    }
+
+    /** The exit code; empty while the container runs. */
+    OptionalInt exit(Neighbour neighbour) {
+        return exit(id(neighbour));
+    }
+
+    private OptionalInt exit(String id) {
+        InspectContainerResponse.ContainerState state =
+                client.inspectContainerCmd(id).exec().getState();
+        Long code = state.getExitCodeLong();
+        return Boolean.TRUE.equals(state.getRunning()) || code == null
+                ? OptionalInt.empty()
+                : OptionalInt.of(code.intValue());
+    }
+}

@@ -1,0 +1,297 @@
+package dev.faultline.harness.cluster.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectImageResponse;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Version;
+import dev.faultline.harness.cluster.HostSettings;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.docker.ResourceRemover.Resource;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.harness.cluster.ssh.SshKey;
+import dev.faultline.harness.time.Clock;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/** The Docker resources of one cluster: a network, and for each node its container and its Toxiproxy. */
+final class ClusterContainers {
+    private static final AtomicInteger CLUSTERS = new AtomicInteger();
+
+    private final DockerClient client;
+    private final Images images;
+    private final boolean disks;
+    private final Function<String, HostSettings> hosts;
+    private final Map<String, String> labels;
+    private final String prefix;
+    private final List<Resource> containers = new CopyOnWriteArrayList<>();
+    private final List<Resource> networks = new CopyOnWriteArrayList<>();
+    private final List<Resource> volumes = new CopyOnWriteArrayList<>();
+    private final List<String> dialled = new CopyOnWriteArrayList<>();
+    private final GuestImages guestImages;
+    private final AddressAllocator addresses;
+    private final NodeAccessMode access;
+    /** How often volumes were removed before the end; guarded by {@link #volumes}. */
+    private int wipes;
+
+    /**
+     * Creates the network.
+     *
+     * @param disks whether nodes may mount file systems
+     * @param hosts the system's host settings by node name
+     * @param forced how to reach the nodes; empty to detect it
+     */
+    ClusterContainers(
+            DockerClient client,
+            Images images,
+            OwnerLabel owner,
+            String run,
+            boolean disks,
+            Function<String, HostSettings> hosts,
+            Optional<NodeAccessMode> forced) {
+        this.client = client;
+        this.images = images;
+        this.disks = disks;
+        this.hosts = hosts;
+        this.labels = owner.labels(run);
+        // The start time too: in containers, harnesses often have the same process id.
+        String start = Long.toString(owner.start(), Character.MAX_RADIX);
+        this.prefix = "faultline-%d-%s-%d".formatted(owner.pid(), start, CLUSTERS.incrementAndGet());
+        this.guestImages = new GuestImages(client, prefix);
+        BridgeNetwork network =
+                BridgeNetwork.create(client, prefix, labels, hosts.apply("n1").addressing());
+        networks.add(new Resource(network.id(), prefix));
+        this.addresses = network.addresses();
+        this.access = forced.orElseGet(this::tried);
+    }
+
+    String gateway() {
+        return addresses.gateway();
+    }
+
+    /** Assigns the address of a node. */
+    String address(String node, int number) {
+        return addresses.ofNode(number, hosts.apply(node).addressing());
+    }
+
+    NodeAccessMode access() {
+        return access;
+    }
+
+    private NodeAccessMode tried() {
+        try {
+            return NodeAccessMode.isHere(gateway())
+                    ? NodeAccessMode.ADDRESSES
+                    : new NodeAccessProbe(client, images, labels, Clock.system()).on(prefix, gateway());
+        } catch (DockerException e) {
+            close();
+            throw new ProviderException("the container engine cannot run a container: " + DockerErrorText.of(e), e);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    ContainerResources resources(GuestContainers guests) {
+        return new ContainerResources(client, Clock.system(), this::nameOf, guests::on);
+    }
+
+    /** The name of the node's container. */
+    String nameOf(String node) {
+        return prefix + "-" + node;
+    }
+
+    /**
+     * Starts a node and its Toxiproxy without waiting for them, and returns how to reach the node.
+     *
+     * @param ports the ports to publish if the node's address is unreachable
+     */
+    Node.Way start(String name, String address, PublishedPorts ports, SshKey login, SshKey host) {
+        HostConfig isolated = NodePrivileges.on(prefix, disks);
+        if (access == NodeAccessMode.PORTS) {
+            isolated.withPortBindings(ports.bindings());
+        }
+        String node = startNode(
+                nameOf(name),
+                ContainerHostSettings.of(client.createContainerCmd(images.node()), isolated, name, hosts.apply(name))
+                        .withIpv4Address(address)
+                        .withExposedPorts(access == NodeAccessMode.PORTS ? ports.exposed() : List.of())
+                        .withEnv(
+                                "FAULTLINE_AUTHORIZED_KEY=" + login.publicKey(),
+                                "FAULTLINE_HOST_KEY=" + host.privateKey()));
+        start(
+                nameOf(name) + "-toxiproxy",
+                client.createContainerCmd(images.toxiproxy())
+                        .withHostConfig(HostConfig.newHostConfig().withNetworkMode("container:" + node))
+                        .withUser(Integer.toString(ProxiedNetwork.PROXY_USER))
+                        .withCmd("-host=0.0.0.0"));
+        return way(node, address, ports);
+    }
+
+    /** How this machine reaches a running container. */
+    Node.Way way(String node, String address, PublishedPorts ports) {
+        if (access == NodeAccessMode.ADDRESSES) {
+            direct(List.of(address));
+            return port -> InetSocketAddress.createUnresolved(address, port);
+        }
+        Node.Way way = ports.to(client, node, Clock.system());
+        direct(ports.inside().keySet().stream()
+                .map(way::to)
+                .map(target -> target.getHostString() + ":" + target.getPort())
+                .toList());
+        return way;
+    }
+
+    private void direct(List<String> endpoints) {
+        dialled.addAll(endpoints);
+        JvmProxyBypass.to(endpoints);
+    }
+
+    /** Some container runtimes, especially rootless ones, refuse the extra privileges that a node needs. */
+    private String startNode(String name, CreateContainerCmd command) {
+        try {
+            return start(name, command);
+        } catch (DockerException e) {
+            String rights = disks ? " with /dev/fuse and SYS_ADMIN, which disk faults need" : "";
+            throw new ProviderException(
+                    "the container engine cannot start " + name + rights + ": " + DockerErrorText.of(e), e);
+        }
+    }
+
+    private String start(String name, CreateContainerCmd command) {
+        String id = make(name, command);
+        client.startContainerCmd(id).exec();
+        return id;
+    }
+
+    private String make(String name, CreateContainerCmd command) {
+        Map<String, String> all = new TreeMap<>(labels);
+        if (command.getLabels() != null) {
+            command.getLabels().forEach(all::putIfAbsent);
+        }
+        String id = command.withName(name).withLabels(all).exec().getId();
+        containers.add(new Resource(id, name));
+        return id;
+    }
+
+    GuestContainers guests(Clock clock) {
+        GuestTools tools = new GuestTools(client, images.node(), command -> make(prefix + "-tools", command));
+        return new GuestContainers(client, clock, tools, guestImages, this::nameOf, this::make);
+    }
+
+    GuestImages guestImages() {
+        return guestImages;
+    }
+
+    AuxiliaryContainers neighbours() {
+        return new AuxiliaryContainers(client, guestImages::of, this::nameOf, this::make, prefix, addresses);
+    }
+
+    Shell.Result exec(String container, Duration timeout, List<String> command) {
+        return ContainerCommand.run(client, container, timeout, command);
+    }
+
+    /** Returns Docker's name for a volume of this cluster, and creates the volume if necessary. */
+    String volume(String name) {
+        return volume(name, Map.of());
+    }
+
+    String volume(String name, Map<String, String> options) {
+        synchronized (volumes) {
+            for (Resource volume : volumes) {
+                if (volume.name().equals(name)) {
+                    return volume.id();
+                }
+            }
+            // A volume that replaces a removed one gets a new name, so that callers do not assume it is populated.
+            String full = prefix + "-" + name + (wipes == 0 ? "" : "." + wipes);
+            client.createVolumeCmd()
+                    .withName(full)
+                    .withLabels(labels)
+                    .withDriverOpts(options)
+                    .exec();
+            volumes.add(new Resource(full, name));
+            return full;
+        }
+    }
+
+    /** Removes these containers of the cluster, and then each of its volumes that no container mounts. */
+    void removeWithVolumes(List<String> ids) {
+        List<Resource> chosen = containers.stream()
+                .filter(container -> ids.contains(container.id()))
+                .toList();
+        List<String> failures = ResourceRemover.remove(client, chosen, List.of());
+        if (!failures.isEmpty()) {
+            throw new ProviderException("could not be removed: " + String.join("; ", failures), null);
+        }
+        containers.removeAll(chosen);
+        synchronized (volumes) {
+            wipes++;
+            volumes.removeIf(volume -> ResourceRemover.removeUnlessMounted(client, volume));
+        }
+    }
+
+    /** Images by id and digest, engine, kernel and subnet. */
+    Map<String, String> environment() {
+        Version engine = client.versionCmd().exec();
+        Map<String, String> facts = new TreeMap<>();
+        describe(facts, "image.node", images.node());
+        describe(facts, "image.toxiproxy", images.toxiproxy());
+        facts.put("docker.engine", String.valueOf(engine.getVersion()));
+        facts.put("docker.api", String.valueOf(engine.getApiVersion()));
+        facts.put("kernel", String.valueOf(engine.getKernelVersion()));
+        facts.put("architecture", String.valueOf(engine.getArch()));
+        facts.put("subnet", addresses.subnet().toString());
+        facts.put("nodes.reached.by", access.word());
+        return facts;
+    }
+
+    private void describe(Map<String, String> facts, String key, String image) {
+        InspectImageResponse inspected = client.inspectImageCmd(image).exec();
+        facts.put(key, image);
+        facts.put(key + ".id", String.valueOf(inspected.getId()));
+        facts.put(key + ".content", GuestImages.content(inspected));
+        Collection<String> digests = inspected.getRepoDigests() == null ? List.of() : inspected.getRepoDigests();
+        digests.stream().findFirst().ifPresent(digest -> facts.put(key + ".digest", digest));
+    }
+
+    /** Removes the containers of the node with this name. */
+    void remove(String name) {
+        List<Resource> ofNode = containers.stream()
+                .filter(container -> container.name().equals(nameOf(name))
+                        || container.name().startsWith(nameOf(name) + "-"))
+                .toList();
+        ResourceRemover.remove(client, ofNode, List.of());
+        containers.removeAll(ofNode);
+    }
+
+    /**
+     * Removes everything; may be called again, to try again.
+     *
+     * @throws ProviderException naming what could not be removed
+     */
+    void close() {
+        List<String> failures = new ArrayList<>(ResourceRemover.remove(
+                client, new ArrayList<>(containers), new ArrayList<>(networks), new ArrayList<>(volumes)));
+        failures.addAll(ResourceRemover.untag(client, guestImages.tags()));
+        if (!failures.isEmpty()) {
+            throw new ProviderException("could not be removed: " + String.join("; ", failures), null);
+        }
+        containers.clear();
+        networks.clear();
+        volumes.clear();
+        JvmProxyBypass.forget(dialled);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.faultline.harness.fault.internal.tier;
+
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Name resolution on one node. During a fault, the node's queries go to a dnsdist that applies the fault's rules and
+ * forwards the rest to the engine's name server. The application's container shares the node's network and resolver.
+ */
+final class NodeDnsResolver {
+    private static final int PORT = 32_003;
+    private static final String TABLE = "dns";
+    private static final String FOLDER = "/run/faultline-dns";
+
+    /** dnsdist sends no queries of its own: neither health checks nor its poll for security updates. */
+    private static final String START = """
+            set -e
+            umask 022
+            mkdir -p %1$s && cd %1$s
+            server=$(awk '$1 == "nameserver" {print $2; exit}' /etc/resolv.conf)
+            printf '%%s\\n' 'setSecurityPollSuffix("")' 'setLocal("127.0.0.1:%2$d")' 'setACL({"0.0.0.0/0"})' \\
+              "newServer({address='$server'}):setUp()" "$1" > conf
+            setsid setpriv --reuid %3$d --regid %3$d --clear-groups dnsdist --supervised --disable-syslog -C conf \\
+              > log 2>&1 < /dev/null &
+            echo $! > pid
+            until ss -ltnH 'sport = :%2$d' | grep -q .; do command kill -0 $! || { cat log >&2; exit 1; }; sleep 0.02; done
+            echo "$server"
+            """.formatted(FOLDER, PORT, ProxiedNetwork.PROXY_USER);
+
+    private static final String REDIRECT = """
+            chain queries {
+              type nat hook output priority -110
+              ip daddr %s meta l4proto { tcp, udp } th dport 53 meta skuid != %d redirect to :%d
+            }
+            """;
+
+    /** NAT applies to new flows only, and balancers keep one socket for all their queries. */
+    private static final String FORGET_FLOWS = "conntrack -D -p udp --dport 53 > /dev/null 2>&1 || true";
+
+    private final Field field;
+    private final Node node;
+
+    NodeDnsResolver(Field field, Node node) {
+        this.field = field;
+        this.node = node;
+    }
+
+    /** The result of a lookup; no addresses if it failed. */
+    record Lookup(SortedSet<String> addresses, long millis) {}
+
+    /** The names of a node in DNS. In a Compose file the first is that of its service. */
+    static List<String> namesOf(SystemUnderTest system, String node) {
+        List<String> aliases = system.hostSettings(node).aliases();
+        return aliases.isEmpty() ? List.of(node) : aliases;
+    }
+
+    /** A rule that applies one of dnsdist's actions to the queries for a name. */
+    static String rule(String name, String action) {
+        String escaped = name.chars().mapToObj("\\%03d"::formatted).collect(Collectors.joining());
+        return "addAction(QNameRule(\"" + escaped + "\"), " + action + ")\n";
+    }
+
+    void start(String rules) {
+        String server = node.shell()
+                .exec("sh", "-c", START, "starting the DNS server", rules)
+                .orThrow();
+        Nftables.add(node, TABLE, REDIRECT.formatted(server, ProxiedNetwork.PROXY_USER, PORT));
+        node.shell().script("forgetting DNS flows", FORGET_FLOWS).orThrow();
+    }
+
+    /** Does nothing if no rules are active. */
+    void stop() {
+        Nftables.remove(node, TABLE);
+        node.shell()
+                .script(
+                        "stopping the DNS server",
+                        "[ -d %1$s ] || exit 0; %2$s; command kill -9 $(cat %1$s/pid); rm -r %1$s"
+                                .formatted(FOLDER, FORGET_FLOWS))
+                .orThrow();
+    }
+
+    Lookup lookUp(String name) {
+        long began = field.clock().nanos();
+        List<String> command = List.of("env", "RES_OPTIONS=timeout:20 attempts:1", "getent", "ahostsv4", name + ".");
+        String found = node.shell().exec(Duration.ofSeconds(25), command).out();
+        return new Lookup(
+                new TreeSet<>(found.lines().map(line -> line.split(" ", 2)[0]).toList()),
+                Duration.ofNanos(field.clock().nanos() - began).toMillis());
+    }
+}

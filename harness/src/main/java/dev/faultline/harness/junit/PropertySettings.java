@@ -1,0 +1,96 @@
+package dev.faultline.harness.junit;
+
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads Faultline's system properties and locates the project's directories. */
+final class PropertySettings {
+    /** The seed that {@link Seeds} gave the running method. JUnit may call a method with a timeout on a new thread. */
+    static final ThreadLocal<Long> SEED_OF_METHOD = new InheritableThreadLocal<>();
+
+    private PropertySettings() {}
+
+    /**
+     * {@code faultline.seed}: the one seed to run with.
+     *
+     * @throws IllegalArgumentException if it is not a number
+     */
+    static Optional<Long> seed() {
+        return repeated("seed").map(text -> {
+            try {
+                return Long.parseLong(text);
+            } catch (NumberFormatException e) {
+                throw new IllegalArgumentException(
+                        "faultline.seed: \"" + text + "\" is not a valid seed (a whole number)", e);
+            }
+        });
+    }
+
+    /** Adds {@code faultline.rate} to a test that states no rate, which repeats a run whose rate was lowered. */
+    static TestSettings withRate(TestSettings test) {
+        return repeated("rate")
+                .filter(any -> !test.has(Setting.RATE))
+                .map(rate -> test.withText(Setting.RATE, rate))
+                .orElse(test);
+    }
+
+    /** {@code faultline.matrix}: the one combination to run. */
+    static Optional<String> matrix() {
+        return repeated("matrix");
+    }
+
+    /** {@code faultline.docker=required}: whether a test fails, instead of being skipped, without Docker. */
+    static boolean dockerRequired() {
+        return property("faultline.docker").filter("required"::equals).isPresent();
+    }
+
+    /**
+     * {@code faultline.verdict=ignored}: whether every test acts as if it had {@link IgnoreVerdict}.
+     *
+     * @throws IllegalArgumentException if the value is unknown
+     */
+    static boolean verdictIgnored() {
+        String value = property("faultline.verdict").orElse("checked");
+        if (!value.equals("checked") && !value.equals("ignored")) {
+            throw new IllegalArgumentException("faultline.verdict: must be checked or ignored, not \"" + value + "\"");
+        }
+        return value.equals("ignored");
+    }
+
+    /** {@code faultline.results}, or {@code results} at the top of the project. */
+    static Path results() {
+        return top().resolve(property("faultline.results").orElse("results"));
+    }
+
+    /** The folder of the Maven module whose tests run; the working directory without Maven. */
+    static Path module() {
+        return Path.of(property("basedir").orElse("")).toAbsolutePath().normalize();
+    }
+
+    /** Finds the project's root by walking up for as long as the parent directory has a {@code pom.xml}. */
+    static Path top() {
+        Path top = module();
+        for (@Nullable Path parent = top.getParent();
+                parent != null && Files.exists(parent.resolve("pom.xml"));
+                parent = parent.getParent()) {
+            top = parent;
+        }
+        return top;
+    }
+
+    /** Reads a setting that repeats a run. Gradle passes its environment to tests, but not its system properties. */
+    private static Optional<String> repeated(String name) {
+        return property("faultline." + name)
+                .or(() -> Optional.ofNullable(System.getenv("FAULTLINE_TEST_" + name.toUpperCase(Locale.ROOT))))
+                .filter(value -> !value.isBlank());
+    }
+
+    static Optional<String> property(String name) {
+        return Optional.ofNullable(System.getProperty(name)).filter(value -> !value.isBlank());
+    }
+}

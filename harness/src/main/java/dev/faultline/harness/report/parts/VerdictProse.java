@@ -1,0 +1,29 @@
+package dev.faultline.harness.report.parts;
+
+import dev.faultline.harness.report.Html;
+
+/** The running text of a page: a verdict's lines as sentences, and notes. */
+public final class VerdictProse {
+    private VerdictProse() {}
+
+    /** With a capital and a full stop, and without the numbers that prove a fault: the fault table has them. */
+    public static String sentence(String line) {
+        return begun(line.replaceFirst("( it is proved| is proved for [^:]*): .*", "$1"))
+                .replaceFirst("([^.!?:])$", "$1.");
+    }
+
+    /** Draws a paragraph of small print, such as the explanation below a table. */
+    public static Html note(Html html, String text) {
+        return html.leaf("p", text, "class", "q small");
+    }
+
+    /** With a capital, unless it begins with a name such as n5 or with a value. */
+    private static String begun(String sentence) {
+        int end = 0;
+        while (end < sentence.length() && Character.isLowerCase(sentence.charAt(end))) {
+            end++;
+        }
+        boolean word = end > 0 && (end == sentence.length() || " ;".indexOf(sentence.charAt(end)) >= 0);
+        return word ? Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1) : sentence;
+    }
+}

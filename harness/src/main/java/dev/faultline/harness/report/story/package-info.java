@@ -1,5 +1,0 @@
-/** Renders the message trace around a violation, as a sequence diagram and as text. */
-@NullMarked
-package dev.faultline.harness.report.story;
-
-import org.jspecify.annotations.NullMarked;

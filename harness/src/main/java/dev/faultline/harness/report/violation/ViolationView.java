@@ -1,0 +1,226 @@
+package dev.faultline.harness.report.violation;
+
+import dev.faultline.checkers.explain.internal.Picture;
+import dev.faultline.checkers.explain.internal.Picture.Fold;
+import dev.faultline.checkers.explain.internal.Picture.Line;
+import dev.faultline.checkers.explain.internal.PictureHtml;
+import dev.faultline.checkers.explain.internal.Pictures;
+import dev.faultline.checkers.explain.internal.ViolationContext;
+import dev.faultline.checkers.internal.Evidence;
+import dev.faultline.harness.report.Figures;
+import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.parts.VerdictProse;
+import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ViolatingCalls;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.VerdictRecord.Violation;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.EvidenceFile;
+import dev.faultline.harness.store.internal.FailedStarts;
+import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The content of the report's tab "Why" for a run with a violation: its pictures, and what the timeline marks. */
+public final class ViolationView {
+    private static final int PICTURES_OF_A_KIND_MAX = 4;
+    private static final int SENTENCES_MAX = 60;
+
+    private final RunData run;
+    private final List<Picture> pictures = new ArrayList<>();
+    private final List<Line> clues = new ArrayList<>();
+    private final Set<Long> wrong = new HashSet<>();
+
+    /** A picture's label, the time of its violation and the period that it shows, in nanoseconds. */
+    public record Marker(String label, long at, long from, long to) {}
+
+    private ViolationView(RunData run) {
+        this.run = run;
+    }
+
+    public static ViolationView of(RunData run) {
+        ViolationView why = new ViolationView(run);
+        boolean givenUp = run.verdict().causes().stream()
+                .limit(1)
+                .anyMatch(cause -> cause.code().equals("start-given-up"));
+        if (run.invalid() || givenUp) {
+            why.collect(new ViolationContextBuilder(run), givenUp);
+        }
+        return why;
+    }
+
+    private void collect(ViolationContextBuilder scenes, boolean givenUp) {
+        VerdictRecord verdict = run.verdict();
+        ViolationContext scene = scenes.whole();
+        ViolatingCalls.calls(run).forEach(call -> wrong.add(run.calls().index(call)));
+        verdict.violations().stream()
+                .limit(PICTURES_OF_A_KIND_MAX)
+                .forEach(violation -> attempt(() -> addCounterexample(scenes, violation)));
+        // The counterexample is that of the first finding.
+        verdict.findings().stream()
+                .filter(found -> found.kind() == VerdictKind.INVALID)
+                .skip(pictures.isEmpty() ? 0 : 1)
+                .forEach(found -> addFinding(scene, found));
+        if (givenUp) {
+            attempt(() -> addFailedStarts(scene));
+            clues.add(new Line("What to do", verdict.causes().get(0).remedy(), false, -1));
+        }
+        if (pictures.isEmpty()) {
+            pictures.addAll(Pictures.of(scene, List.of(), verdict.sentence(), List.of()));
+        }
+        addDiskStates();
+        Optional.ofNullable(verdict.clue()).ifPresent(clue -> clues.add(new Line("Best clue", clue, false, -1)));
+        Optional.ofNullable(verdict.logError())
+                .ifPresent(error -> clues.add(new Line("Commonest new error", error, false, -1)));
+        List<String> others =
+                verdict.violations().stream().skip(1).map(Violation::sentence).toList();
+        pictures.set(
+                0,
+                pictures.get(0)
+                        .with(List.of(
+                                fold(
+                                        "In the checkers’ words",
+                                        Stream.concat(
+                                                        Stream.of(verdict.sentence()),
+                                                        verdict.story().stream().map(VerdictProse::sentence))
+                                                .toList()),
+                                fold(Figures.count(others.size(), "more violation", "more violations"), others))));
+    }
+
+    /** What the two disk faults nearest to the violation have left. Damage often shows one restart later, so one is too few. */
+    private void addDiskStates() {
+        run.faults().faults().stream()
+                .filter(fault -> !diskState(fault).isEmpty())
+                .sorted(Comparator.comparingLong(
+                        fault -> Math.abs(fault.injectStart() - pictures.get(0).at())))
+                .limit(2)
+                .sorted(Comparator.comparingLong(FaultsRecord.Window::injectStart))
+                .forEach(fault -> clues.add(
+                        new Line(fault.name() + ": " + run.names().in(fault.summary()), diskState(fault), false, -1)));
+    }
+
+    private static String diskState(FaultsRecord.Window fault) {
+        Map<String, ?> measured =
+                fault.proof() == null ? Map.of() : fault.proof().measurements();
+        return (listed("The last file calls:", measured.get("calls"))
+                        + listed("Unsynced changes:", measured.get("files")))
+                .strip();
+    }
+
+    private static String listed(String heading, @Nullable Object measurement) {
+        return measurement instanceof List<?> items && !items.isEmpty()
+                ? items.stream().map(String::valueOf).collect(Collectors.joining("\n", heading + "\n", "\n"))
+                : "";
+    }
+
+    private void addCounterexample(ViolationContextBuilder scenes, Violation violation) {
+        CounterexamplePictures counterexamples = new CounterexamplePictures(run, scenes);
+        if (violation.cited().isEmpty()) {
+            pictures.add(counterexamples.ofOrder(violation));
+            return;
+        }
+        attempt(() -> {
+            List<Evidence> evidence = EvidenceFile.read(folder());
+            pictures.addAll(counterexamples.ofCited(violation, evidence));
+            evidence.forEach(one -> Pictures.affected(scenes.whole(), one).forEach(wrong::add));
+        });
+        if (pictures.isEmpty()) {
+            pictures.addAll(counterexamples.ofCited(violation, List.of()));
+        }
+    }
+
+    private void addFinding(ViolationContext scene, Found found) {
+        int before = pictures.size();
+        if (found.checker().equals("restart")) {
+            attempt(() -> addFailedStarts(scene));
+        } else if (found.checker().equals("crash-image")) {
+            attempt(() -> CrashImagesRecord.read(folder()).stream()
+                    .flatMap(images -> images.failures().stream())
+                    .limit(PICTURES_OF_A_KIND_MAX)
+                    .forEach(failure -> pictures.add(CrashImagePicture.of(failure, folder()))));
+        } else if (found.checker().equals(CheckRecord.FINDING)
+                && found.details().get("anomalies") instanceof Map<?, ?> violated) {
+            Map<String, List<CheckRecord>> byName = run.observed().checks().stream()
+                    .filter(result -> violated.containsKey('"' + result.name() + '"')
+                            && result.outcome() != CheckRecord.Outcome.REQUIRED)
+                    .collect(Collectors.groupingBy(CheckRecord::name, LinkedHashMap::new, Collectors.toList()));
+            byName.values().stream()
+                    .limit(PICTURES_OF_A_KIND_MAX)
+                    .forEach(results -> attempt(() -> pictures.add(CheckPicture.of(scene, results, run.end()))));
+        }
+        if (pictures.size() == before) {
+            pictures.add(new FindingPicture(run, scene).of(found));
+        }
+    }
+
+    private void addFailedStarts(ViolationContext scene) {
+        FailedStarts.read(folder()).nodes().stream()
+                .limit(PICTURES_OF_A_KIND_MAX)
+                .forEach(failure -> pictures.add(new FindingPicture(run, scene).of(failure)));
+    }
+
+    /** A damaged file costs only its picture, and the page says so. */
+    private void attempt(Runnable part) {
+        try {
+            part.run();
+        } catch (RuntimeException e) {
+            clues.add(new Line("A picture could not be drawn", String.valueOf(e.getMessage()), false, -1));
+        }
+    }
+
+    private RunFolder folder() {
+        return new RunFolder(Path.of(run.path()));
+    }
+
+    private static Fold fold(String title, List<String> sentences) {
+        Stream<String> rest =
+                sentences.size() > SENTENCES_MAX ? Stream.of("The rest is in verdict.json.") : Stream.empty();
+        return Fold.of(
+                title,
+                Stream.concat(sentences.stream().limit(SENTENCES_MAX), rest).toList());
+    }
+
+    public boolean isEmpty() {
+        return pictures.isEmpty();
+    }
+
+    /** The first violation in one sentence. */
+    public String headline() {
+        return pictures.get(0).headline();
+    }
+
+    /** One for each picture, in their order. */
+    public List<Marker> markers() {
+        return pictures.stream()
+                .map(picture -> new Marker(
+                        picture.label(),
+                        picture.at(),
+                        picture.views().get(0).from(),
+                        picture.views().get(0).to()))
+                .toList();
+    }
+
+    /** The invocations of all operations that were wrong, lost or duplicated. */
+    public Set<Long> wrong() {
+        return Collections.unmodifiableSet(wrong);
+    }
+
+    public void draw(Html html) {
+        html.verbatim(PictureHtml.of(pictures, clues.stream().distinct().toList()));
+    }
+}

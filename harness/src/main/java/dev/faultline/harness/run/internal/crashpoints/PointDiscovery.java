@@ -1,0 +1,162 @@
+package dev.faultline.harness.run.internal.crashpoints;
+
+import dev.faultline.harness.client.internal.ReadsBack;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.store.internal.CrashPoints;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Point;
+import dev.faultline.harness.system.HasLeader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Performs each provocation once without a trap, and adds the nodes' file calls to the census. */
+final class PointDiscovery {
+    /** How long the census watches plain load. */
+    static final Duration LOAD_TIME = Duration.ofSeconds(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(PointDiscovery.class);
+    private static final Duration SHORT_LAG_TIME_MAX = Duration.ofSeconds(15);
+
+    /** Systems keep their latest writes for a node that lags, commonly a few hundred or up to ten thousand. */
+    private static final int SHORT_LAG = 1000;
+
+    private static final int LONG_LAG = 12_000;
+
+    /** The long lag may take at most one such part of the time limit. */
+    private static final int LAG_PARTS = 5;
+
+    private final Test test;
+    private final Field field;
+    private final FileCallCollector calls;
+    private final DiscoveredPoints census;
+    private final Provocations provocations;
+    private final long deadline;
+    private final Consumer<String> leftOut;
+
+    /** @param leftOut receives what could not be provoked, and how to include it */
+    PointDiscovery(
+            Test test,
+            Field field,
+            FileCallCollector calls,
+            DiscoveredPoints census,
+            Provocations provocations,
+            long deadline,
+            Consumer<String> leftOut) {
+        this.test = test;
+        this.field = field;
+        this.calls = calls;
+        this.census = census;
+        this.provocations = provocations;
+        this.deadline = deadline;
+        this.leftOut = leftOut;
+    }
+
+    /** A long lag would add too much to the data of a workload that never overwrites. */
+    static boolean canProvoke(Test test, String provocation) {
+        return ProvokedTrap.missedWrites(provocation) < LONG_LAG
+                || (test.workload() instanceof ReadsBack workload && workload.overwrites());
+    }
+
+    /** Leaves out the provocations whose points an earlier search has found, except the load, which also writes the first data. */
+    void take(List<Point> earlier, boolean mayKill) {
+        Set<String> known = earlier.stream().map(Point::provocation).collect(Collectors.toSet());
+        provocations.findLeaders();
+        List<String> nodes = provocations.nodes(ProvokedTrap.LOAD);
+        observe(ProvokedTrap.LOAD, nodes);
+        if (!mayKill) {
+            leftOut.accept("the crash points of restarts: add kill to --faults");
+        } else if (!known.contains(ProvokedTrap.RESTART)) {
+            nodes.forEach(node -> observe(ProvokedTrap.RESTART, List.of(node)));
+        }
+        provocations.actions().stream()
+                .filter(action -> !known.contains(action))
+                .forEach(action -> observe(action, nodes));
+        for (List<String> group :
+                nodes.stream().map(provocations::peers).distinct().toList()) {
+            if (mayKill && group.size() > 1) {
+                if (!known.contains(ProvokedTrap.LEADER_CHANGE)
+                        && test.system() instanceof HasLeader
+                        && !observe(ProvokedTrap.LEADER_CHANGE, group)) {
+                    leftOut.accept(
+                            "the crash points of a change of leader: they need a failover, and --targets that allow two nodes");
+                }
+                if (!known.contains(ProvokedTrap.lag(shortLag()))) {
+                    observeLag(group);
+                }
+            }
+        }
+    }
+
+    /** The trials need time too. A later search of the hunt takes the rest of the census. */
+    private boolean hasTimeForCensus() {
+        return deadline - field.clock().nanos() > test.shape().timeLimit().toNanos() / 3;
+    }
+
+    private int shortLag() {
+        return (int) Math.min(SHORT_LAG, Math.ceil(provocations.lagRate() * SHORT_LAG_TIME_MAX.toSeconds()));
+    }
+
+    /** New calls after the short lag need not be a full copy, because a node that catches up may take a snapshot of its own. */
+    private void observeLag(List<String> group) {
+        if (!observe(ProvokedTrap.lag(shortLag()), group)) {
+            leftOut.accept(
+                    "the crash points of a node that catches up: the others must accept writes while a follower is down");
+            return;
+        }
+        boolean affordable = hasTimeForCensus()
+                && provocations.lagNanos() * LONG_LAG / shortLag()
+                        < test.shape().timeLimit().toNanos() / LAG_PARTS;
+        String longLag = ProvokedTrap.lag(LONG_LAG);
+        boolean lagged = affordable && canProvoke(test, longLag) && observe(longLag, group);
+        boolean copied = lagged
+                && census.hasOwnCall(longLag, other -> !provocations.actions().contains(other));
+        if (!copied && provocations.lagNanos() > 0) {
+            leftOut.accept(String.format(
+                    Locale.ROOT,
+                    "the crash points of a full copy, if a node must miss more than %,d writes to need one: %sconfigure the system to keep a shorter log",
+                    lagged ? LONG_LAG : shortLag(),
+                    lagged ? "" : "allow more time for the register workload, or "));
+        }
+    }
+
+    /** Adds the calls that these nodes make under a provocation, and returns false if the provocation is impossible. */
+    private boolean observe(String provocation, List<String> among) {
+        if (!hasTimeForCensus() && !provocation.equals(ProvokedTrap.LOAD)) {
+            leftOut.accept("the crash points of " + provocation + ": the census needs more time");
+            return true;
+        }
+        provocations.findLeaders();
+        List<String> nodes = provocations.nodes(provocation).stream()
+                .filter(among::contains)
+                .limit(ProvokedTrap.missedWrites(provocation) > 0 ? 1 : among.size())
+                .toList();
+        long began = field.clock().nanos();
+        if (nodes.isEmpty()
+                || !provocations.provoke(
+                        provocation,
+                        nodes.get(0),
+                        LOAD_TIME,
+                        () -> field.cluster().each(nodes, calls::take))) {
+            return false;
+        }
+        long millis = (field.clock().nanos() - began) / 1_000_000;
+        LOG.info("the census of {} on {} took {} ms", provocation, nodes, millis);
+        for (String node : nodes) {
+            List<String> role =
+                    provocations.targets(provocation).contains(node) ? List.of() : List.of(provocations.role(node));
+            List<CrashPoints.Seen> seen = calls.take(node);
+            if (seen.size() == FileCallCollector.POINTS_MAX) {
+                leftOut.accept("the crash points of " + provocation + " after the first " + seen.size());
+            }
+            census.add(seen, provocation, role, millis, null);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,257 @@
+package dev.faultline.harness.run.internal.crashpoints;
+
+import dev.faultline.harness.client.internal.ExpectsFinalState;
+import dev.faultline.harness.client.internal.ReadsBack;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.internal.trigger.FaultControl;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Ending;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The steps of which trials consist. They block the search's thread, and those that wait return early once a trap has sprung. */
+final class TrialSteps {
+    /** So many writes are acknowledged between two trials. */
+    static final int WRITES = 12;
+
+    private static final Duration PACE = Duration.ofMillis(5);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(2);
+
+    /** Data that is missing for longer ends the search. The final reads then give it the whole recovery time. */
+    private static final Duration STALE_MAX = Duration.ofSeconds(10);
+
+    private final Test test;
+    private final Field field;
+    private final TrialGenerator load;
+    private final FaultControl faults;
+    private final BooleanSupplier sprung;
+    private final Deque<Integer> active = new ArrayDeque<>();
+    private final Map<String, Long> nanos = new ConcurrentSkipListMap<>();
+    private boolean timing;
+    private boolean recovered;
+    private long readBacks;
+    private boolean everyNodeReads;
+    private volatile boolean stopped;
+
+    /** Ends the search from within a step. */
+    static final class Ended extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        final Ending ending;
+
+        Ended(Ending ending, String reason) {
+            super(reason);
+            this.ending = ending;
+        }
+    }
+
+    TrialSteps(Test test, Field field, TrialGenerator load, FaultControl faults, BooleanSupplier sprung) {
+        this.test = test;
+        this.field = field;
+        this.load = load;
+        this.faults = faults;
+        this.sprung = sprung;
+    }
+
+    /** Makes the present step and all later ones throw. Any thread may call it. */
+    void stop() {
+        stopped = true;
+    }
+
+    private void requireRunning() {
+        if (stopped) {
+            throw new Ended(Ending.LIMIT, "the run was stopped");
+        }
+    }
+
+    /** Adds the time of some steps to a stage, unless they are part of another stage. */
+    void timed(String stage, Runnable steps) {
+        boolean outer = timing;
+        long began = field.clock().nanos();
+        timing = true;
+        try {
+            steps.run();
+        } finally {
+            timing = outer;
+            if (!outer) {
+                nanos.merge(stage, field.clock().nanos() - began, Long::sum);
+            }
+        }
+    }
+
+    Map<String, Long> millis() {
+        Map<String, Long> millis = new TreeMap<>(nanos);
+        millis.replaceAll((stage, time) -> time / 1_000_000);
+        return millis;
+    }
+
+    /** Returns whether the condition held or a trap sprang within the limit. */
+    boolean await(Duration limit, BooleanSupplier condition) {
+        boolean inTime = Await.until(
+                field.clock(), limit, PACE, () -> stopped || sprung.getAsBoolean() || condition.getAsBoolean());
+        requireRunning();
+        return inTime;
+    }
+
+    void inject(int fault) {
+        active.add(fault);
+        perform("inject", fault);
+    }
+
+    /** Stops the clients and heals all faults. An action that a crash has cut short ends before its node starts again. */
+    void heal() {
+        load.pause();
+        while (!active.isEmpty()) {
+            perform("heal", active.remove());
+        }
+    }
+
+    private void perform(String function, int fault) {
+        load.perform(function, fault);
+        while (load.isStepping()) {
+            requireRunning();
+            field.clock().pause(PACE.toNanos());
+        }
+    }
+
+    /** Lets the clients work until the next step that stops them. */
+    void startLoad() {
+        load.send(test.shape().rate(), -1, false);
+    }
+
+    /** Whether this many writes have been acknowledged since now. */
+    BooleanSupplier written(int writes) {
+        long wanted = load.progress() + writes;
+        return () -> load.progress() >= wanted;
+    }
+
+    /** Whether this node has acknowledged more writes since now than can have been under way. */
+    BooleanSupplier writtenBy(String node) {
+        int index = entryIndex(node);
+        long wanted = load.acknowledged(index)
+                + test.shape().clients() / test.clientShape().nodes()
+                + 1;
+        return () -> load.acknowledged(index) > wanted;
+    }
+
+    private int entryIndex(String node) {
+        return NodeNames.ofClients(test.system(), field.cluster().names()).indexOf(node);
+    }
+
+    /** Writes while a node is down, and returns false if the other nodes stop acknowledging. */
+    boolean writeWithout(String down, int writes, double rate, Duration patience) {
+        load.send(rate, entryIndex(down), true);
+        BooleanSupplier done = written(writes);
+        while (!done.getAsBoolean() && !sprung.getAsBoolean()) {
+            if (!await(patience, written(1))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Heals, waits for the recovery, reads, and only then writes again, so that no write can hide a loss. */
+    void settle() {
+        if (sprung.getAsBoolean()) {
+            return;
+        }
+        timed("recovering", this::recover);
+        timed("reading", () -> read(false));
+        timed("writing", this::write);
+    }
+
+    private void recover() {
+        heal();
+        recovered = faults.awaitRecovery(() -> stopped || sprung.getAsBoolean());
+        requireRunning();
+        if (!recovered && !sprung.getAsBoolean()) {
+            throw new Ended(Ending.DAMAGE, "the cluster did not recover");
+        }
+    }
+
+    /** Gets writes acknowledged. The clients are idle afterwards, so that a trap counts its calls from the start of an operation. */
+    void write() {
+        if (sprung.getAsBoolean()) {
+            return;
+        }
+        BooleanSupplier done = written(WRITES);
+        startLoad();
+        awaitService(
+                load::progress, () -> done.getAsBoolean() || load.isExhausted(), () -> "no write was acknowledged");
+        load.pause();
+        await(test.opTimeout(), load::hasCompletedLatest);
+    }
+
+    /** A system whose nodes have once all answered the reads must go on doing so. In others, only some nodes serve clients. */
+    void read(boolean all) {
+        Supplier<ReadBack.State> state =
+                sprung.getAsBoolean() ? null : load.read(all, stale()).orElse(null);
+        if (state == null) {
+            return;
+        }
+        Predicate<ReadBack.State> isOver = now -> now.lost() || now.byAll() || (!everyNodeReads && now.bySome());
+        awaitService(
+                () -> state.get().answers(),
+                () -> isOver.test(state.get()),
+                () -> "acknowledged data could not be read ("
+                        + Excerpts.line(state.get().lastError()) + ")");
+        load.pause();
+        if (state.get().lost()) {
+            readBacks++;
+            throw new Ended(Ending.LOSS, "a read lacked an acknowledged write");
+        }
+        if (!sprung.getAsBoolean()) {
+            readBacks++;
+            everyNodeReads |= state.get().byAll();
+            load.wasRead();
+        }
+    }
+
+    /** Whether the latest wait for recovery has succeeded. */
+    boolean hasRecovered() {
+        return recovered;
+    }
+
+    /** How often the clients have read their data back. */
+    long readBacks() {
+        return readBacks;
+    }
+
+    private Duration stale() {
+        if (test.workload() instanceof ReadsBack workload && workload.overwrites()) {
+            return Duration.ZERO;
+        }
+        Duration most = Collections.min(List.of(STALE_MAX, test.recoveryTime().dividedBy(2)));
+        return test.workload() instanceof ExpectsFinalState expects
+                ? expects.waitForMissing(test.system(), test.options())
+                        .filter(stated -> stated.compareTo(most) < 0)
+                        .orElse(most)
+                : most;
+    }
+
+    /** Waits for as long as the clients make some progress within each recovery time. */
+    private void awaitService(LongSupplier progress, BooleanSupplier done, Supplier<String> complaint) {
+        long seen = progress.getAsLong();
+        long since = field.clock().nanos();
+        while (!await(BETWEEN_CHECKS, done)) {
+            if (progress.getAsLong() > seen) {
+                seen = progress.getAsLong();
+                since = field.clock().nanos();
+            } else if (field.clock().nanos() - since >= test.recoveryTime().toNanos()) {
+                throw new Ended(Ending.DAMAGE, complaint.get() + " for " + Excerpts.seconds(test.recoveryTime()));
+            }
+        }
+    }
+}

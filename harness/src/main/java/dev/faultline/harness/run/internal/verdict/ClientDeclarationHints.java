@@ -1,0 +1,155 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Cited;
+import dev.faultline.harness.store.VerdictRecord.Violation;
+import dev.faultline.harness.store.internal.ReplyLog;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remarks that help to distinguish a mistake in a declared client from a bug in the system. They change no verdict,
+ * because both can produce the same history.
+ */
+final class ClientDeclarationHints {
+    private static final int QUOTES_MAX = 4;
+    private static final double PAGE_SHARE_MIN = 0.9;
+    private static final Set<String> READS = Set.of("read", "dequeue");
+    private static final Set<Integer> PAGE_SIZES = Set.of(10, 15, 20, 25, 30, 50, 100, 200, 250, 500, 1000, 10_000);
+
+    private ClientDeclarationHints() {}
+
+    /** @param explained the verdict, with the counterexample that it shows */
+    static List<RuleResult.Remark> of(StoredRun run, VerdictRecord explained) {
+        if (run.ofWorkload().verdict() instanceof Valid || !ReplyLog.exists(run.folder())) {
+            return List.of();
+        }
+        History history = run.history();
+        List<Operation> reads = successes(history, true);
+        int writes = successes(history, false).size();
+        List<String> remarks = new ArrayList<>();
+        List<Operation> quoted = new ArrayList<>();
+        explained.violations().stream().limit(1).forEach(first -> quoted.addAll(involved(first, history)));
+        if (writes > 0 && !reads.isEmpty() && run.earlier().operations().isEmpty()) {
+            if (neverChange(reads)) {
+                remarks.add("no written value was ever read back: either the client's declaration is wrong (it reads"
+                        + " from another place than it writes to, or takes an error for ok or absent), or the server"
+                        + " does not store what it acknowledges");
+                if (quoted.isEmpty()) {
+                    quoted.addAll(List.of(successes(history, false).get(0), reads.get(reads.size() - 1)));
+                }
+            } else if (run.ofWorkload().verdict() instanceof Invalid) {
+                // Without a fault, nothing else explains the loss, even if the pages have an order of their own.
+                pageSize(reads, writes)
+                        .filter(hint -> run.faults().faults().isEmpty()
+                                || isOneEnd(reads.get(reads.size() - 1), successes(history, false)))
+                        .ifPresent(remarks::add);
+            }
+        }
+        if (run.earlier().operations().isEmpty()) {
+            olderElement(history).ifPresent(remarks::add);
+        }
+        List<String> clues = List.copyOf(remarks);
+        Map<Operation, String> replies = ReplyLog.read(run.folder(), quoted);
+        quoted.stream()
+                .filter(replies::containsKey)
+                .map(one -> "the " + one.function() + " of process " + one.process() + ": " + replies.get(one))
+                .forEach(remarks::add);
+        return remarks.stream()
+                .map(sentence -> new RuleResult.Remark(TerminalText.line(sentence), clues.contains(sentence)))
+                .toList();
+    }
+
+    private static List<Operation> successes(History history, boolean reading) {
+        return history.judged().stream()
+                .filter(operation -> operation.isOk() && READS.contains(operation.function()) == reading)
+                .toList();
+    }
+
+    /** Whether all reads found nothing, or the same balances. */
+    private static boolean neverChange(List<Operation> reads) {
+        Object first = result(reads.get(0));
+        boolean initial = first == null || first.equals(0L) || first.equals(List.of()) || first instanceof Map;
+        return initial && reads.stream().allMatch(read -> Objects.equals(result(read), first));
+    }
+
+    private static @Nullable Object result(Operation read) {
+        return read.argument() instanceof List ? read.withoutKey().result() : read.result();
+    }
+
+    /** A queue is not read before the load, because that would change it. */
+    private static Optional<String> olderElement(History history) {
+        Map<@Nullable Object, Integer> enqueued = new HashMap<>();
+        history.operations().stream()
+                .filter(operation -> operation.function().equals("enqueue"))
+                .forEach(enqueue -> enqueued.putIfAbsent(enqueue.argument(), enqueue.invokedRank()));
+        return history.ok("dequeue").stream()
+                .filter(dequeue -> result(dequeue) != null
+                        && enqueued.getOrDefault(dequeue.result(), Operation.NEVER) > dequeue.completedRank())
+                .findFirst()
+                .map(dequeue -> result(dequeue) + " was dequeued before any client had enqueued it: the queue may have"
+                        + " had data from before the test");
+    }
+
+    private static Optional<String> pageSize(List<Operation> reads, int writes) {
+        List<Integer> sizes = reads.stream()
+                .map(read -> result(read) instanceof Collection<?> elements ? elements.size() : 0)
+                .toList();
+        int last = sizes.get(sizes.size() - 1);
+        return PAGE_SIZES.contains(last) && writes > last && sizes.stream().allMatch(size -> size <= last)
+                ? Optional.of("no read returned more than " + last + " elements, which is a usual page size: if the API"
+                        + " has pages, declare next, cursor, {offset} or {page} in the client's read")
+                : Optional.empty();
+    }
+
+    /** Whether the read has the first or the last writes, by time or as text, as a page has. Concurrent writes blur its edge. */
+    private static boolean isOneEnd(Operation read, List<Operation> writes) {
+        Set<String> returned = result(read) instanceof Collection<?> elements
+                ? elements.stream().map(String::valueOf).collect(Collectors.toSet())
+                : Set.of();
+        List<String> written = writes.stream()
+                .map(write ->
+                        String.valueOf((write.argument() instanceof List ? write.withoutKey() : write).argument()))
+                .toList();
+        int size = returned.size();
+        return Stream.of(written, written.stream().sorted().toList())
+                .flatMap(all -> Stream.of(all.subList(0, size), all.subList(all.size() - size, all.size())))
+                .anyMatch(end -> end.stream().filter(returned::contains).count() >= PAGE_SHARE_MIN * size);
+    }
+
+    /** The operations of a short counterexample. Of a long one, the one that went wrong and the first of each other kind. */
+    private static Collection<Operation> involved(Violation violation, History history) {
+        Set<Long> indexes = new HashSet<>(violation.core());
+        violation.cited().stream().map(Cited::invocation).forEach(indexes::add);
+        List<Operation> all = new ArrayList<>();
+        Map<String, Operation> byFunction = new LinkedHashMap<>();
+        for (Operation one : history.operations()) {
+            long invocation = history.event(one.invokedRank()).index();
+            if (invocation == violation.culprit()
+                    || (one.isOk() && history.event(one.completedRank()).index() == violation.culprit())) {
+                all.add(one);
+                byFunction.put(one.function(), one);
+            } else if (indexes.contains(invocation)) {
+                all.add(one);
+                byFunction.putIfAbsent(one.function(), one);
+            }
+        }
+        return all.size() <= QUOTES_MAX ? all : byFunction.values();
+    }
+}

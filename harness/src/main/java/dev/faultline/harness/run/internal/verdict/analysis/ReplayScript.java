@@ -1,0 +1,80 @@
+package dev.faultline.harness.run.internal.verdict.analysis;
+
+import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The text of {@code replay.sh}. */
+public final class ReplayScript {
+    private static final String PACKED = "#!/bin/sh\n# Runs the packed test again. FAULTLINE names the launcher.\n";
+
+    private ReplayScript() {}
+
+    /**
+     * Maven and Java commands must start in their project, which only the caller knows. The launcher is three
+     * directories up.
+     */
+    public static String of(TestRecord test) {
+        RecordedVariables variables = test.variables();
+        String command = variables.inner(test.command());
+        StringBuilder script =
+                new StringBuilder("#!/bin/sh\n# Runs the same test again, from the top of the project.\n");
+        script.append(requireSecrets(variables));
+        if (command.startsWith("./faultline ")) {
+            script.append("[ -e ./faultline ] || { cd -P \"$(dirname \"$0\")\" && cd -P ../../..; }\n");
+        }
+        return script + "exec " + variables.env() + command + " \"$@\"\n";
+    }
+
+    /**
+     * Returns the script of a packed run, which works in any directory.
+     *
+     * @param needed the files without which the test would be another one
+     * @param modes the arguments for chmod by file, because Java stores no permissions in a zip file
+     */
+    public static String packed(
+            RecordedVariables variables, List<String> arguments, List<String> needed, Map<String, String> modes) {
+        StringBuilder script = new StringBuilder(PACKED)
+                .append("launcher=${FAULTLINE:-$(command -v faultline || echo ./faultline)}\n")
+                .append("case $launcher in /*) ;; *) launcher=$PWD/$launcher ;; esac\n")
+                .append(require(
+                        "[ -f \"$launcher\" ]",
+                        "put faultline on the PATH, or set FAULTLINE to the path of its launcher"))
+                .append(requireSecrets(variables))
+                .append("CDPATH= cd -- \"$(dirname -- \"$0\")\" || exit 254\n");
+        needed.forEach(file -> script.append(require(
+                "[ -e " + Words.inShell(file) + " ]",
+                file + " is missing: copy it there, or pack the run with --include")));
+        modes.forEach((file, mode) -> script.append("chmod " + mode + " " + Words.inShell(file) + "\n"));
+        return script + "exec " + variables.env() + "\"$launcher\" " + Words.inShell(arguments) + " \"$@\"\n";
+    }
+
+    /** Whether the run has the script of a packed run. */
+    public static boolean isPacked(RunFolder run) {
+        return UncheckedIo.get(
+                "cannot read " + run.replay(),
+                () -> Files.isRegularFile(run.replay())
+                        && Files.readString(run.replay(), StandardCharsets.ISO_8859_1)
+                                .startsWith(PACKED));
+    }
+
+    private static String requireSecrets(RecordedVariables variables) {
+        return variables.secret().stream()
+                .map(name -> require(
+                        "printenv " + Words.inShell(name) + " >/dev/null",
+                        name + " is not set: the run used this secret and did not store it; export it"))
+                .collect(Collectors.joining());
+    }
+
+    /** The shell's own exit code for a failure is 1 or 2, which would read as a verdict. */
+    private static String require(String condition, String message) {
+        return condition + " || { echo " + Words.inShell(message) + " >&2; exit 254; }\n";
+    }
+}

@@ -1,0 +1,99 @@
+package dev.faultline.harness.run.internal.verdict.analysis;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.harness.store.ClaimRecord;
+import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.VerdictRecord.Reason;
+import dev.faultline.harness.store.VerdictRecord.Violation;
+import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.ServiceNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** Puts service names into the sentences of a verdict, except where a word such as n1 may be the user's data or log text. */
+public final class ServiceNameRewriter {
+    private static final Pattern NODE = Pattern.compile("\\bn[0-9]+\\b");
+
+    /** These checkers quote log lines and error messages. */
+    private static final List<String> QUOTING = List.of("logs", "stats", CheckRecord.FINDING);
+
+    private ServiceNameRewriter() {}
+
+    public static VerdictRecord of(VerdictRecord verdict, ServiceNames names, History history) {
+        if (names.topology().members().isEmpty() || hasDataLikeNodes(history)) {
+            return verdict;
+        }
+        List<String> quotes = verdict.findings().stream()
+                .filter(found -> QUOTING.contains(found.checker()) && found.kind() != VerdictKind.VALID)
+                .map(Found::sentence)
+                .toList();
+        UnaryOperator<String> named = text -> outside(quotes, text, names);
+        return new VerdictRecord(
+                verdict.verdict(),
+                named.apply(verdict.sentence()),
+                verdict.story().stream().map(named).toList(),
+                verdict.findings().stream()
+                        .map(found -> new Found(
+                                found.checker(), found.verdict(), named.apply(found.sentence()), found.details()))
+                        .toList(),
+                verdict.violations().stream()
+                        .map(each -> new Violation(
+                                each.key(),
+                                named.apply(each.sentence()),
+                                each.culprit(),
+                                each.core(),
+                                each.order(),
+                                each.deadEnd(),
+                                each.cited()))
+                        .toList(),
+                verdict.operations(),
+                verdict.checkMillis(),
+                verdict.causes().stream()
+                        .map(cause -> new Reason(
+                                cause.code(),
+                                named.apply(cause.sentence()),
+                                cause.remedy(),
+                                cause.claim(),
+                                cause.group(),
+                                cause.fault(),
+                                cause.check()))
+                        .toList(),
+                verdict.notChecked().stream().map(named).toList(),
+                verdict.claims().stream()
+                        .map(claim -> new ClaimRecord(
+                                claim.code(),
+                                claim.statement(),
+                                claim.state(),
+                                claim.evidence().stream().map(named).toList(),
+                                claim.problems().stream().map(named).toList(),
+                                claim.notChecked().stream().map(named).toList(),
+                                claim.seenToFail()))
+                        .toList(),
+                Optional.ofNullable(verdict.clue()).map(named).orElse(null),
+                verdict.logError());
+    }
+
+    /** A verdict joins the sentences of several checkers, of which only the quoting ones must stay as they are. */
+    private static String outside(List<String> quotes, String text, ServiceNames names) {
+        for (String quote : quotes) {
+            int at = text.indexOf(quote);
+            if (at >= 0 && !quote.isEmpty()) {
+                return outside(quotes, text.substring(0, at), names)
+                        + quote
+                        + outside(quotes, text.substring(at + quote.length()), names);
+            }
+        }
+        return names.in(text);
+    }
+
+    /** Checkers print keys and values without quotes. */
+    private static boolean hasDataLikeNodes(History history) {
+        return history.operations().stream()
+                .anyMatch(operation -> NODE.matcher(operation.argument() + " " + operation.result())
+                        .find());
+    }
+}

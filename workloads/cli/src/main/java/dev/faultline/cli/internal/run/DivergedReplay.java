@@ -1,0 +1,77 @@
+package dev.faultline.cli.internal.run;
+
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.report.Report;
+import dev.faultline.harness.run.Console;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.Version;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.StoryRecord;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.replay.ReplayRecord;
+import dev.faultline.replay.Rerun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Handles a replay that the current node programs cannot reproduce. It reports whether the same seed and the same
+ * faults still cause a failure, and can print the stored trace.
+ */
+record DivergedReplay(ReplayRecord recorded, Optional<RunFolder> folder, Clock clock, Console console) {
+    /** Names the recorded and the current versions. */
+    static String describe(ReplayRecord recorded, Test test) {
+        return "recorded by version " + recorded.programVersion() + " of the node programs (Faultline "
+                + recorded.version() + "); this is version " + ReplayRecord.programVersion(test) + " (Faultline "
+                + Version.number() + ")";
+    }
+
+    /**
+     * Prints the test's verdicts under the current version.
+     *
+     * @param original the recorded test without its decisions, since other programs may need other waits
+     * @param trace what to print of the stored trace
+     */
+    void tell(Test original, TraceOptions trace) throws IOException, InterruptedException {
+        try (Rerun again = Rerun.of(original, clock)) {
+            console.line("now, with the same seed:   " + verdict(again.verdict()));
+            Path schedule = again.folder().path().resolve("recorded-schedule.json");
+            recorded.writeSchedule(schedule);
+            Optional<Test> test = RecordedTest.withExecutedFaults(recorded, schedule);
+            if (test.isPresent()) {
+                try (Rerun faults = Rerun.of(test.get(), clock)) {
+                    console.line("now, with the same faults: " + verdict(faults.verdict()));
+                }
+            }
+        }
+        Optional<Path> kept = folder.map(RunFolder::schedule).filter(Files::isRegularFile);
+        if (kept.isPresent()) {
+            RecordedTest.withExecutedFaults(recorded, kept.get())
+                    .ifPresent(same -> console.line("to rerun these faults:     " + Words.inShell(same.words())));
+        }
+        if (trace.isWanted()) {
+            printStored(trace);
+        }
+    }
+
+    private void printStored(TraceOptions trace) throws IOException {
+        Optional<RunFolder> traced = folder.filter(run -> Files.isRegularFile(run.story()));
+        if (traced.isEmpty()) {
+            console.line("no trace: the run has none stored, and only the version that recorded it can produce one");
+            return;
+        }
+        console.line("");
+        console.line("the stored trace:");
+        trace.print(trace.filter().applyTo(Json.read(traced.get().story(), StoryRecord.class)), console);
+        console.line("");
+        console.line("report: " + Report.write(traced.get()));
+    }
+
+    private static String verdict(VerdictRecord verdict) {
+        return verdict.verdict().toUpperCase(Locale.ROOT) + "  " + verdict.sentence();
+    }
+}

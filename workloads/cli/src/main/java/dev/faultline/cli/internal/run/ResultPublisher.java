@@ -1,0 +1,91 @@
+package dev.faultline.cli.internal.run;
+
+import dev.faultline.ci.internal.KnownBugs;
+import dev.faultline.ci.internal.OutcomeSymptoms;
+import dev.faultline.ci.internal.TestCase;
+import dev.faultline.ci.internal.TestCase.Status;
+import dev.faultline.cli.internal.ci.RunResult;
+import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.ResultRecorder.Ending;
+import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.sweep.Outcome;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Hands the outcomes of {@code run} to the test history, the CI reports and {@code --json}.
+ *
+ * @param notes sentences about all runs
+ * @param again the command that repeats a run, from its seed and its stored command
+ */
+record ResultPublisher(
+        String name,
+        Consumer<TestCase> cases,
+        boolean asJson,
+        List<String> notes,
+        KnownBugs known,
+        BiFunction<Long, String, String> again) {
+    static final ResultPublisher NONE =
+            new ResultPublisher("", test -> {}, false, List.of(), KnownBugs.NONE, (seed, stored) -> stored);
+    static final String SYMPTOM = "symptom: ";
+
+    boolean isMuted(Outcome outcome) {
+        return !known.reasons().isEmpty()
+                && !outcome.verdict().equals("crashed")
+                && known.mute(OutcomeSymptoms.of(outcome, known));
+    }
+
+    /** @param counts whether the outcome affects the exit code */
+    void add(Test test, Outcome outcome, boolean counts, Path results) {
+        VerdictKind expected = isMuted(outcome) ? outcome.kind() : VerdictKind.expected(test.expect());
+        RunResult result = new RunResult(
+                outcome, expected, ResultsOption.addedTo(again.apply(outcome.seed(), outcome.command()), results));
+        List<String> details = new ArrayList<>(notes);
+        for (String symptom : OutcomeSymptoms.of(outcome, known)) {
+            String reason = known.reasons().get(symptom);
+            details.add(SYMPTOM + "\"" + symptom + "\"" + (reason == null ? "" : " (muted: " + reason + ")"));
+        }
+        Status status = counts ? Status.of(outcome.verdict(), expected.word()) : Status.SKIPPED;
+        cases.accept(result.testCase(name, status, details));
+        if (asJson) {
+            System.out.println(result.json());
+        }
+    }
+
+    /** Adds outcomes to the history, unless another command, such as the demo, has started the runs. */
+    void record(Test test, List<Outcome> outcomes, Path results) {
+        VerdictKind expected = VerdictKind.expected(test.expect());
+        publish(
+                test,
+                results,
+                outcomes.stream()
+                        .map(outcome -> new Ending(
+                                outcome.verdict(),
+                                outcome.kind() == expected || isMuted(outcome),
+                                OutcomeSymptoms.of(outcome, known),
+                                outcome.seed(),
+                                outcome.folder())));
+    }
+
+    void recordCrash(Test test, RuntimeException crash, Path results) {
+        List<String> symptoms = ResultRecorder.symptomsOfCrash(String.valueOf(crash.getMessage()));
+        publish(
+                test,
+                results,
+                Stream.of(new Ending("crashed", false, symptoms, test.seed().value(), null)));
+    }
+
+    private void publish(Test test, Path results, Stream<Ending> endings) {
+        if (!name.isEmpty()) {
+            ResultRecorder recorder = ResultRecorder.begin(results, "run");
+            endings.forEach(ending -> recorder.add(name, test.system(), ending));
+            recorder.publish();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.faultline.cli.internal.run;
+
+import dev.faultline.cli.internal.console.GracefulShutdown;
+import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.harness.report.Index;
+import dev.faultline.harness.run.Console;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.sweep.Outcome;
+import dev.faultline.sweep.SweepExecutor;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Runs a sweep in simulation, with a progress line and a final table. */
+final class SimulationSweep {
+    private static final int ROWS_MAX = 50;
+
+    private final SweepExecutor.Place place;
+    private final Path results;
+    private final Console console;
+    private final StopCondition until;
+    private final VerdictKind expected;
+    private final SweepExecutor.Kept kept;
+    private final Clock clock = Clock.system();
+    private final Map<String, Integer> verdicts = new TreeMap<>();
+    private int done;
+    private int failed;
+
+    /**
+     * @param place where the runs execute
+     * @param expected the expected verdict
+     * @param kept selects the runs to store and list
+     */
+    SimulationSweep(
+            SweepExecutor.Place place,
+            Path results,
+            Console console,
+            StopCondition until,
+            VerdictKind expected,
+            SweepExecutor.Kept kept) {
+        this.place = place;
+        this.results = results;
+        this.console = console;
+        this.until = until;
+        this.expected = expected;
+        this.kept = kept;
+    }
+
+    /** Runs tests until the stop condition holds, and prints the kept ones. */
+    List<Outcome> execute(Iterator<Test> tests) throws InterruptedException {
+        SweepExecutor sweep = place.executor(results, kept);
+        return GracefulShutdown.byCtrlC(console, sweep::stop, () -> execute(sweep, tests));
+    }
+
+    private List<Outcome> execute(SweepExecutor sweep, Iterator<Test> tests) throws InterruptedException {
+        long began = clock.nanos();
+        List<Outcome> outcomes = sweep.run(tests, outcome -> {
+            double seconds = (clock.nanos() - began) / 1e9;
+            onOutcome(outcome, seconds);
+            if (until.reached(done, seconds, failed)) {
+                sweep.stop();
+            }
+        });
+        double seconds = (clock.nanos() - began) / 1e9;
+        Index.refresh(results, clock.wall());
+        report(outcomes, seconds);
+        return outcomes;
+    }
+
+    private void onOutcome(Outcome outcome, double seconds) {
+        done++;
+        failed += until.failure().test(outcome) ? 1 : 0;
+        verdicts.merge(outcome.verdict(), 1, Integer::sum);
+        double fraction = Math.min(1, until.fraction(done, seconds, failed));
+        long left = Math.round(seconds / fraction * (1 - fraction));
+        console.move(
+                fraction,
+                seconds,
+                String.format(Locale.ROOT, "%,d/%,d · %s · %d s left", done, until.runs(), words(), left));
+    }
+
+    private String words() {
+        return String.join(
+                " ",
+                verdicts.entrySet().stream()
+                        .map(e -> e.getValue() + " " + e.getKey())
+                        .toList());
+    }
+
+    private void report(List<Outcome> outcomes, double seconds) throws InterruptedException {
+        boolean cutShort = outcomes.size() < until.runs() && !until.isOpen();
+        String ran = outcomes.size() + (cutShort ? " of " + until.runs() : "") + " seeds";
+        console.step("ran", ran + ": " + words(), Math.round(seconds * 1000));
+        SeriesRemarks.lines(outcomes).forEach(console::sentence);
+        List<Outcome> failures = outcomes.stream()
+                .filter(kept)
+                .sorted(Comparator.comparingLong(Outcome::seed))
+                .toList();
+        for (Outcome failure : failures.subList(0, Math.min(ROWS_MAX, failures.size()))) {
+            console.sentence(String.format(
+                    Locale.ROOT, "  %-8s seed %-12d %s", failure.verdict(), failure.seed(), failure.sentence()));
+            console.line("           report: " + failure.folder() + "/report.html");
+        }
+        if (failures.size() > ROWS_MAX) {
+            console.line("  ... and " + (failures.size() - ROWS_MAX) + " more");
+        }
+        if (!failures.isEmpty()) {
+            console.command("again:  " + ResultsOption.addedTo(failures.get(0).command(), results));
+            new SimulationShrinker(results, console, SimulationShrinker.OF_MANY).ofFirst(failures);
+        }
+        console.sentence(inAll(outcomes, failures.size()));
+    }
+
+    private String inAll(List<Outcome> outcomes, int failures) {
+        long others =
+                outcomes.stream().filter(outcome -> outcome.kind() != expected).count();
+        if (failures > 0) {
+            return failures + " of " + outcomes.size() + " not " + expected.word();
+        }
+        if (others > 0) {
+            return "none of " + outcomes.size() + " failed; " + others
+                    + " were unknown because their faults left too little to check";
+        }
+        return outcomes.isEmpty() ? "no run finished" : "all " + outcomes.size() + " " + expected.word();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.faultline.cli.internal.selftest;
+
+import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.sweep.Outcome;
+import dev.faultline.sweep.RunWatch;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Numbers the runs of a search, and records the lowest number that found the bug, in whatever order they finish. */
+final class FirstFailingRun implements RunWatch {
+    private final Predicate<Outcome> found;
+    private final IdentityHashMap<Test, Integer> numbers = new IdentityHashMap<>();
+    private RunWatch other = RunWatch.NOBODY;
+    private int issued;
+    private @Nullable Integer first;
+
+    FirstFailingRun(Predicate<Outcome> found) {
+        this.found = found;
+    }
+
+    /** Forwards the runs to another observer too. */
+    void alsoTo(RunWatch watch) {
+        other = watch;
+    }
+
+    /** Numbers the tests as they are taken from the iterator. */
+    Iterator<Test> counted(Iterator<Test> tests) {
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return tests.hasNext();
+            }
+
+            @Override
+            public Test next() {
+                Test test = tests.next();
+                synchronized (FirstFailingRun.this) {
+                    numbers.put(test, ++issued);
+                }
+                return test;
+            }
+        };
+    }
+
+    /** The number of the first run that found it, from 1; null when none did. */
+    synchronized @Nullable Integer run() {
+        return first;
+    }
+
+    @Override
+    public boolean readsAllFiles(Test test) {
+        return other.readsAllFiles(test);
+    }
+
+    @Override
+    public Provider watched(Test test, Provider provider) {
+        return other.watched(test, provider);
+    }
+
+    @Override
+    public void over(Test test, RunFolder folder, Outcome outcome) {
+        synchronized (this) {
+            Integer number = numbers.remove(test);
+            if (number != null && found.test(outcome)) {
+                first = first == null ? number : Math.min(first, number);
+            }
+        }
+        other.over(test, folder, outcome);
+    }
+}

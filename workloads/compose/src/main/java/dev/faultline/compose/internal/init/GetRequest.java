@@ -1,0 +1,76 @@
+package dev.faultline.compose.internal.init;
+
+import dev.faultline.clients.ClientKinds;
+import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.client.internal.OverdueRequests;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.option.Options;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A GET that the section's client could send.
+ *
+ * @param host the value of the header Host; empty for the node's address
+ */
+record GetRequest(NamedGroup entry, int port, String host, String path) {
+    /** What a path and its query may consist of, so that they need no escapes in YAML or in a declared request. */
+    static final String PATH = "/[\\w./~%?&=+,:@-]*(?<!:)";
+
+    enum Reply {
+        OK,
+        /** A status from 300 to 499, which waiting does not change. */
+        REJECTED,
+        /** Any other status. */
+        FAILED,
+        /** No reply in HTTP. */
+        SILENT
+    }
+
+    /** Sends it with the client that a run uses. */
+    @SuppressWarnings("try") // close() may be interrupted
+    Reply sendTo(Node node, OverdueRequests overdue) {
+        Map<String, Object> declared = Map.of(
+                "url", "http://{host}:" + port,
+                "probe", "GET " + path,
+                "headers", host.isEmpty() ? Map.of() : Map.of("Host", host));
+        TakesOperations clients = (TakesOperations) ClientKinds.of(declared).offered();
+        Options none = Options.resolve(List.of(), Map.of());
+        try (ClientProcess client = clients.client(node, none, Timeouts.seconds(2), Path.of(""))) {
+            ((OverdueRequests.Source) client).handOverTo(overdue);
+            Completion reply = client.invoke(new Invocation(0, 0, 0, "probe", null));
+            if (reply.outcome() == Completion.Outcome.OK) {
+                return Reply.OK;
+            }
+            String error = String.valueOf(reply.error());
+            if (RegexSearch.has("HTTP [34]\\d\\d", error)) {
+                return Reply.REJECTED;
+            }
+            return RegexSearch.has("HTTP \\d{3}", error) ? Reply.FAILED : Reply.SILENT;
+        } catch (Exception e) {
+            return Reply.SILENT;
+        }
+    }
+
+    /** Whether it is the same request, perhaps from another start of the stack. */
+    boolean isLike(GetRequest other) {
+        return entry.services().equals(other.entry.services())
+                && port == other.port
+                && setting().equals(other.setting());
+    }
+
+    /** The value of the setting {@code client}. */
+    String setting() {
+        return ClientDraft.setting(false, host, path);
+    }
+
+    @Override
+    public String toString() {
+        return "GET " + host + path;
+    }
+}

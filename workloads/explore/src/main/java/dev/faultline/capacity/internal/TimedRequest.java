@@ -1,0 +1,29 @@
+package dev.faultline.capacity.internal;
+
+import dev.faultline.harness.operation.Completion;
+
+/**
+ * One request of a step. Times are nanoseconds since the step began.
+ *
+ * @param sent when the harness sent or dropped it
+ */
+record TimedRequest(String function, long due, long sent, long ended, Completion completion) {
+    private static final String DROPPED = "dropped";
+
+    static TimedRequest dropped(long due, long at) {
+        return new TimedRequest(DROPPED, due, at, at, Completion.fail(null, DROPPED));
+    }
+
+    boolean isDropped() {
+        return function.equals(DROPPED);
+    }
+
+    /** The same request as if the harness had sent it on time. */
+    TimedRequest onTime() {
+        return new TimedRequest(function, due, due, due + ended - sent, completion);
+    }
+
+    long latency() {
+        return ended - due;
+    }
+}

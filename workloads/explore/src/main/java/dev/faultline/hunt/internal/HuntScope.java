@@ -1,0 +1,198 @@
+package dev.faultline.hunt.internal;
+
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.ReadsBack;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.fault.Aim;
+import dev.faultline.harness.fault.FaultKind;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.resolve.TimingOptions;
+import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Seed;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a hunt may try: the guarantees that the system claims, and the faults under which it claims them.
+ *
+ * @param targets the nodes that faults may affect, as values of {@code --targets}
+ * @param nodeCounts the cluster sizes to draw from; a size that is listed twice is twice as likely
+ * @param leftOut the workloads and faults that the hunt does not try, each with the reason
+ * @param reach how the hunt reaches rare states
+ */
+public record HuntScope(
+        SystemUnderTest system,
+        List<Check> checks,
+        List<AllowedFault> faults,
+        List<String> targets,
+        List<Integer> nodeCounts,
+        List<String> leftOut,
+        Reach reach) {
+    public HuntScope {
+        checks = List.copyOf(checks);
+        faults = List.copyOf(faults);
+        targets = List.copyOf(targets);
+        nodeCounts = List.copyOf(nodeCounts);
+        leftOut = List.copyOf(leftOut);
+    }
+
+    /** A plain test within this scope. */
+    public Test sample(RoundResolver tests, Seed seed) {
+        Check check = checks.get(0);
+        int nodes = nodeCounts.get(0);
+        RoundLoad load = new RoundLoad(check.name(), nodes, check.workload().group(nodes), 1, 1, check.options());
+        return tests.of(check.name(), load.applyTo(tests.common()), Map.of(), seed);
+    }
+
+    /**
+     * What a hunt may do to reach rare states.
+     *
+     * @param realTime false in simulation, where only the traps apply
+     * @param traps the effects that it may inject at crash points
+     * @param imageShapes the shapes of its crash images; empty if it checks none
+     * @param firstStart whether it may set traps in the first start
+     * @param variables the values that it may give to variables of the Compose file
+     */
+    public record Reach(
+            boolean realTime,
+            List<TrapEffect> traps,
+            List<String> imageShapes,
+            boolean firstStart,
+            Map<String, List<String>> variables) {
+        public Reach {
+            traps = List.copyOf(traps);
+            imageShapes = List.copyOf(imageShapes);
+            variables = Collections.unmodifiableMap(new TreeMap<>(variables));
+        }
+
+        /** How {@code --faults} and the results name traps with this effect. */
+        static String word(TrapEffect effect) {
+            return "trap:" + effect.word();
+        }
+    }
+
+    /** The names of all faults that the hunt may inject. */
+    public List<String> faultWords() {
+        return Stream.concat(
+                        faults.stream().map(AllowedFault::word),
+                        reach.traps().stream().map(Reach::word))
+                .toList();
+    }
+
+    /** The nodes that a trap or a final restart may hit in a cluster of this size. */
+    List<String> hittable(int nodes) {
+        return TimingOptions.hittable(TestSettings.DEFAULTS.with(Setting.TARGETS, targets), system, nodes);
+    }
+
+    /** The kill that the system claims to tolerate, if any. */
+    Optional<AllowedFault> kill() {
+        return faults.stream()
+                .filter(fault -> fault.word().split("[:@]", 2)[0].equals("kill"))
+                .findFirst();
+    }
+
+    /** Whether the system claims to tolerate a kill of any node that the targets allow, and not only one such as {@code kill@app}. */
+    boolean mayKillAny() {
+        return faults.stream().anyMatch(fault -> fault.word().matches("kill(:[^@]*)?"));
+    }
+
+    /** Whether a round may end with a restart of its nodes. A system that survives a power failure survives a kill too. */
+    boolean mayRestartAll(int nodes) {
+        return (mayKillAny()
+                        || !reach.imageShapes().isEmpty()
+                        || reach.traps().stream().anyMatch(TrapEffect::crashes))
+                && !hittable(nodes).isEmpty();
+    }
+
+    /** The faults that lead a node to its rarer file calls. */
+    List<String> restartsAndActions(Predicate<String> actions) {
+        return Stream.concat(
+                        Stream.of("kill").filter(any -> mayRestartAll(nodeCounts.get(0))),
+                        faults.stream()
+                                .filter(fault -> fault.maintenance()
+                                        && actions.test(fault.kind().name()))
+                                .map(AllowedFault::word))
+                .toList();
+    }
+
+    /** The workloads that can read their data back after each crash. Registers come first, because they overwrite and delete. */
+    List<Check> readableChecks() {
+        return checks.stream()
+                .filter(check -> check.workload() instanceof ReadsBack)
+                .sorted(Comparator.comparing(check -> !((ReadsBack) check.workload()).overwrites()))
+                .toList();
+    }
+
+    /** The nodes with data that this fault may hit whichever node leads, by its own target or else by those of the hunt. */
+    List<String> damageable(String word, int nodes) {
+        String[] parts = word.split("@", 2);
+        List<String> names = NodeNames.of(nodes);
+        Topology topology = system.topology(names);
+        List<Aim> aims = (parts.length == 2 ? List.of(parts[1]) : targets)
+                .stream()
+                        .flatMap(target -> Aim.named("--faults", target, topology, names).stream())
+                        .toList();
+        return names.stream()
+                .filter(node ->
+                        topology.groupOf(node).map(Topology.Group::hasData).orElse(true))
+                .filter(node -> aims.stream().anyMatch(aim -> aim.admits(Set.of(node))))
+                .toList();
+    }
+
+    /**
+     * A workload whose guarantee the system claims.
+     *
+     * @param options the user's options that apply to this workload; no round changes them
+     */
+    public record Check(Workload<?> workload, Map<String, String> options) {
+        public Check {
+            options = Map.copyOf(options);
+        }
+
+        String name() {
+            return workload.name();
+        }
+
+        /** Whether the user has named the guarantee that this workload checks, by its option {@code consistency}. */
+        boolean isNamed() {
+            return options.containsKey("consistency");
+        }
+    }
+
+    /**
+     * A kind of fault that the system claims to tolerate.
+     *
+     * @param word its name in {@code --faults}, such as {@code kill} or {@code disk:lose}
+     * @param maintenance whether it is a maintenance action of the system
+     * @param byDefault whether a hunt injects it without being asked to
+     */
+    public record AllowedFault(String word, FaultKind kind, boolean maintenance, boolean byDefault) {
+        /** Whether its damage stays after the heal, so that several such faults could ruin a majority. */
+        boolean lasts() {
+            return lasts(word);
+        }
+
+        static boolean lasts(String word) {
+            return word.matches("disk:(flip|truncate|lie)(@.*)?");
+        }
+
+        /** Whether a fault that a run recorded with this kind and shape is one of these. */
+        boolean covers(String recordedKind, String shape) {
+            String unaimed = word.split("@", 2)[0];
+            return TrapEffect.ofShape(shape).isEmpty()
+                    && List.of(recordedKind.split("\\+", -1)).contains(kind.name())
+                    && (!unaimed.contains(":") || recordedKind.contains("+") || unaimed.endsWith(":" + shape));
+        }
+    }
+}

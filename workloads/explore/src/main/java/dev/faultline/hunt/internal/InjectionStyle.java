@@ -1,0 +1,103 @@
+package dev.faultline.hunt.internal;
+
+import dev.faultline.harness.store.ProcessEffect;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
+import java.util.List;
+import java.util.Locale;
+
+/** How a round injects its faults. A hunt first tries the styles in this order. */
+enum InjectionStyle {
+    /** A recorded load, and a start on each of its crash images. {@link CrashImageRounds} gives these a share of the time. */
+    CRASH_IMAGES(1),
+
+    /** Many quick crashes under heavy load, often of all nodes: these find writes that were acknowledged too early. */
+    CRASHES(3),
+    /** A crash-point search, or the repetition of its finding. {@link CrashPointRounds} gives these a share of the time. */
+    CRASH_POINTS(1),
+    /** A few faults that last long enough for the other nodes to elect a new leader and go on. */
+    FAILOVER(3),
+    /** No faults and many clients: these find races between clients. */
+    NO_FAULTS(1),
+    /** Maintenance actions, while other faults come and go. */
+    MAINTENANCE(2),
+    /** A random subset of the kinds of fault, one fault at a time. */
+    MIX(2),
+    /** A random subset of the kinds of fault, several faults at a time. */
+    OVERLAP(2),
+    /** Kills of a node that logs a rare line or has just become the leader. In simulation, traps at random file calls. */
+    TRIGGERS(2),
+    /** Faults after a long time of heavy load, in which the system can take a snapshot and shorten its log. */
+    AGED(1),
+    /** A schedule from the guided search, which needs more rounds to learn from than a hunt in real time has. */
+    GUIDED(2);
+
+    private static final int NO_FAULTS_ON_ONE_NODE = 8;
+
+    private final int weight;
+
+    InjectionStyle(int weight) {
+        this.weight = weight;
+    }
+
+    /** Its name in the console and in {@code hunt.json}. */
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether such rounds get a share of the time instead of turns. No other round is planned while one runs. */
+    boolean hasOwnBudget() {
+        return this == CRASH_IMAGES || this == CRASH_POINTS;
+    }
+
+    /** Its share of the rounds relative to other styles; 0 if the allowed faults do not make such a round. */
+    int weight(HuntScope scope) {
+        boolean oneNode = scope.nodeCounts().equals(List.of(1));
+        int kinds = faults(scope).size();
+        boolean realTime = scope.reach().realTime();
+        return switch (this) {
+            case CRASH_IMAGES -> scope.reach().imageShapes().isEmpty() ? 0 : weight;
+            case CRASH_POINTS -> !realTime || scope.reach().traps().isEmpty() || !mayHitAny(scope) ? 0 : weight;
+            case TRIGGERS ->
+                mayHitAny(scope)
+                                && (realTime
+                                        ? scope.mayKillAny()
+                                                && !scope.system().logs().isEmpty()
+                                        : !scope.reach().traps().isEmpty())
+                        ? weight
+                        : 0;
+            case AGED -> realTime && kinds > 0 ? weight : 0;
+            case GUIDED -> !realTime && kinds > 0 ? weight : 0;
+            case NO_FAULTS -> oneNode ? NO_FAULTS_ON_ONE_NODE : weight;
+            case FAILOVER -> oneNode || kinds == 0 ? 0 : weight;
+            case OVERLAP -> oneNode || kinds < 2 ? 0 : weight;
+            default -> kinds == 0 ? 0 : weight;
+        };
+    }
+
+    private static boolean mayHitAny(HuntScope scope) {
+        return !scope.hittable(scope.nodeCounts().get(0)).isEmpty();
+    }
+
+    /** The allowed faults that are characteristic of this style. */
+    List<AllowedFault> faults(HuntScope scope) {
+        return scope.faults().stream().filter(this::uses).toList();
+    }
+
+    private boolean uses(AllowedFault fault) {
+        ProcessEffect effect = fault.kind().processEffect();
+        return switch (this) {
+            case CRASHES -> !fault.maintenance() && (effect == ProcessEffect.KILLED || effect == ProcessEffect.MAY_END);
+            case CRASH_IMAGES, CRASH_POINTS, TRIGGERS -> fault.maintenance() || effect == ProcessEffect.KILLED;
+            case AGED ->
+                fault.maintenance()
+                        || effect == ProcessEffect.KILLED
+                        || fault.kind().blocksLinks()
+                        || fault.lasts();
+            case FAILOVER ->
+                fault.kind().blocksLinks() || effect == ProcessEffect.KILLED || effect == ProcessEffect.PAUSED;
+            case NO_FAULTS -> false;
+            case MAINTENANCE -> fault.maintenance();
+            case MIX, OVERLAP, GUIDED -> true;
+        };
+    }
+}

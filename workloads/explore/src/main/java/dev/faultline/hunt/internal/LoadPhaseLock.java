@@ -1,0 +1,98 @@
+package dev.faultline.hunt.internal;
+
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.internal.crashimages.CrashImageDrill;
+import dev.faultline.harness.run.internal.crashpoints.CrashPointSearch;
+import dev.faultline.harness.system.TellsRole.Standing;
+import dev.faultline.harness.time.Clock;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Lets one round at a time put its cluster under load, in the order of the rounds. Meanwhile the previous round is
+ * checked and its cluster removed, and the next cluster starts, so these fixed costs take nothing from the budget.
+ */
+final class LoadPhaseLock {
+    private final Clock clock;
+    private final Set<Integer> done = new HashSet<>();
+    private int current = 1;
+    private boolean open;
+    private long currentSince;
+    private boolean currentServed;
+    private boolean currentBegan;
+    private long loadNanos;
+
+    LoadPhaseLock(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Waits until all earlier rounds have ended their load, or the hunt is stopped. */
+    synchronized void await(int round) throws InterruptedException {
+        while (current < round && !open) {
+            wait();
+        }
+    }
+
+    /** The receiver of a round's progress, which ends its turn at the time limit. */
+    Progress progress(int round, BiConsumer<String, String> ofSweep) {
+        return new Progress() {
+            @Override
+            public void step(String name, String detail, long millis) {
+                if (name.equals(CrashPointSearch.STEP) || name.equals(CrashImageDrill.STEP)) {
+                    ofSweep.accept(name, detail);
+                }
+            }
+
+            @Override
+            public void note(String text) {}
+
+            @Override
+            public void running(Standing status) {
+                update(round, status);
+            }
+        };
+    }
+
+    private synchronized void update(int round, Progress.Standing status) {
+        if (round != current) {
+            return;
+        }
+        if (!currentBegan) {
+            currentBegan = true;
+            currentSince = clock.nanos();
+        }
+        currentServed = status.ok() > 0;
+        if (status.seconds() >= status.ofSeconds()) {
+            end(round);
+        }
+    }
+
+    /** Ends a round's turn, also if it never had it. */
+    synchronized void end(int round) {
+        if (round < current) {
+            return;
+        }
+        if (round == current) {
+            loadNanos += currentServed ? clock.nanos() - currentSince : 0;
+            currentServed = false;
+            currentBegan = false;
+        }
+        done.add(round);
+        while (done.remove(current)) {
+            current++;
+        }
+        notifyAll();
+    }
+
+    /** From now on no round waits. */
+    synchronized void openAll() {
+        open = true;
+        notifyAll();
+    }
+
+    /** The time for which clients have run, in the rounds in which some operation succeeded. */
+    synchronized double loadSeconds() {
+        return loadNanos / 1e9;
+    }
+}

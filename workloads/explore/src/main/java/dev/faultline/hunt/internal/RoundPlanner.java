@@ -1,0 +1,244 @@
+package dev.faultline.hunt.internal;
+
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.store.internal.CrashTrialsRecord;
+import dev.faultline.harness.time.Dice;
+import dev.faultline.harness.time.Seed;
+import dev.faultline.hunt.internal.HuntScope.Check;
+import dev.faultline.search.GuidedSearch;
+import dev.faultline.sweep.RunWatch;
+import dev.faultline.sweep.SweepExecutor;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses the rounds of a hunt. Workloads and styles take turns in proportion to their weights, so that the first
+ * rounds are as different as possible; the seed decides the rest. Not thread-safe.
+ */
+final class RoundPlanner {
+    private static final Logger LOG = LoggerFactory.getLogger(RoundPlanner.class);
+
+    /** These workloads check the most per operation, so they come first and get more rounds. */
+    private static final List<String> MAIN = List.of("set", "register", "append", "watch", "set-full", "log");
+
+    private static final int MAIN_WEIGHT = 4;
+
+    /** These workloads read all their data at the end, so they show what a fault at a crash point has lost. */
+    private static final List<String> DURABLE = List.of("set", "set-full", "log", "files", "queue");
+
+    /** The guarantee that the user has named matters most, so its workloads get this many times their usual share. */
+    private static final int NAMED_FACTOR = 4;
+
+    /** Some draws are rejected, such as a pair of faults that cannot overlap. */
+    private static final int DRAWS_MAX = 20;
+
+    /** About how long a round takes in real time. */
+    static final Duration TYPICAL_ROUND = Duration.ofSeconds(35);
+
+    /** On a cluster, quick crashes and a failover come before the crash-point searches, because they find the plainest bugs sooner. */
+    private static final int ROUNDS_BEFORE_SWEEP = 2;
+
+    private static final int SEEDS = 10_000_000;
+
+    private final HuntScope scope;
+    private final RoundResolver tests;
+    private final Seed seed;
+    private final SweepExecutor.Kept kept;
+    private final SimulatedRounds simulated;
+    private final LearnedSettings lessons;
+    private final TrapChoice traps;
+    private final List<Check> checks;
+    private final Set<String> reported = new HashSet<>();
+    private final Map<String, Double> workloadTurns = new HashMap<>();
+    private final Map<InjectionStyle, Integer> styleTurns = new HashMap<>();
+    private final Map<Pair, Integer> pairTurns = new HashMap<>();
+    private final Map<String, GuidedSearch> searches = new HashMap<>();
+    private final Set<String> used = new HashSet<>();
+    final CrashImageRounds images;
+    final CrashPointRounds sweeps;
+    private int planned;
+    private boolean swept;
+
+    private record Pair(String workload, InjectionStyle style) {}
+
+    /**
+     * A planned round.
+     *
+     * @param number from 1
+     * @param search the guided search that must see the run, if the round is one of its tests
+     * @param variables those that the round sets for the Compose file
+     * @param swept what its crash-point search starts from
+     */
+    record Round(
+            int number,
+            InjectionStyle style,
+            Test test,
+            RunWatch search,
+            Map<String, String> variables,
+            CrashTrialsRecord.Earlier swept) {
+        Round(int number, InjectionStyle style, Test test, RunWatch search, Map<String, String> variables) {
+            this(number, style, test, search, variables, CrashTrialsRecord.Earlier.NOTHING);
+        }
+
+        /** Whether its faults last so long that the other nodes should take over. */
+        boolean awaitsFailover() {
+            return style == InjectionStyle.FAILOVER
+                    && test.settings().get(Setting.FAULT_HOLD).compareTo(LearnedSettings.HOLD_MIN) >= 0;
+        }
+    }
+
+    /** @param kept which runs keep their directory, and so need their schedule file */
+    RoundPlanner(HuntScope scope, RoundResolver tests, Seed seed, Duration budget, SweepExecutor.Kept kept) {
+        this.kept = kept;
+        this.scope = scope;
+        this.tests = tests;
+        this.seed = seed;
+        this.lessons = new LearnedSettings(scope.system());
+        this.simulated = new SimulatedRounds(scope, lessons, tests.choosesLatency());
+        this.traps = new TrapChoice(scope);
+        this.checks = scope.checks().stream()
+                .sorted(Comparator.comparingInt(check -> isMain(check) ? MAIN.indexOf(check.name()) : MAIN.size()))
+                .toList();
+        this.images = new CrashImageRounds(scope, budget);
+        this.sweeps = new CrashPointRounds(
+                scope,
+                checks.stream()
+                        .filter(check -> DURABLE.contains(check.name()))
+                        .findFirst()
+                        .orElse(checks.get(0)),
+                images.laterBudget());
+    }
+
+    void learn(RoundResult result) {
+        lessons.learn(result);
+        // A hunt cannot pass until each workload has had a conclusive round, so one mishap must not use up its turn.
+        if (reported.add(result.workload()) && !result.isConclusive()) {
+            checks.stream()
+                    .filter(check -> check.name().equals(result.workload()))
+                    .forEach(check -> workloadTurns.replace(check.name(), -stride(check) / 2));
+        }
+        traps.learn(result.observed());
+    }
+
+    /** @param left what remains of the budget */
+    Round next(Duration left) {
+        planned++;
+        boolean maySweep = scope.nodeCounts().get(0) == 1 || planned > ROUNDS_BEFORE_SWEEP;
+        return images.next(tests.common(), left)
+                .map(plan -> ofStorage(InjectionStyle.CRASH_IMAGES, plan))
+                .or(() -> maySweep
+                        ? sweeps.next(tests.common(), left).map(plan -> ofStorage(InjectionStyle.CRASH_POINTS, plan))
+                        : Optional.empty())
+                .orElseGet(() -> ordinary(left));
+    }
+
+    /** All crash-point searches have the same variables, so that the points of one census apply to the others. */
+    private Round ofStorage(InjectionStyle style, CrashPointRounds.Plan plan) {
+        used.add(plan.check().name());
+        swept = true;
+        Map<String, String> variables =
+                variables(InjectionStyle.CRASH_POINTS, seed.fork("sweeps").dice());
+        Seed own = new Seed(seed.fork("round").fork(planned).dice().below(SEEDS));
+        Test test = tests.of(plan.check().name(), plan.settings(), variables, own);
+        return new Round(planned, style, test, RunWatch.NOBODY, variables, plan.earlier());
+    }
+
+    private Round ordinary(Duration left) {
+        List<Check> unused =
+                checks.stream().filter(one -> !used.contains(one.name())).toList();
+        // Each workload needs a round, and the crash-point searches leave little time for those.
+        boolean pressed = scope.reach().realTime()
+                && !unused.isEmpty()
+                && (swept || left.compareTo(TYPICAL_ROUND.multipliedBy(unused.size() + 1L)) < 0);
+        Check check = Collections.min(
+                pressed ? unused : checks,
+                Comparator.comparingDouble(one -> workloadTurns.getOrDefault(one.name(), 0.0) + stride(one) / 2));
+        workloadTurns.merge(check.name(), stride(check), Double::sum);
+        used.add(check.name());
+        InjectionStyle style = Stream.of(InjectionStyle.values())
+                .filter(one -> !one.hasOwnBudget() && one.weight(scope) > 0)
+                .min(Comparator.comparingDouble(one -> use(check, one)))
+                .orElseThrow();
+        styleTurns.merge(style, 1, Integer::sum);
+        int turn = pairTurns.merge(new Pair(check.name(), style), 1, Integer::sum) - 1;
+        Dice dice = seed.fork("round").fork(planned).dice();
+        for (int i = 0; i < DRAWS_MAX; i++) {
+            try {
+                return round(check, style, turn, dice);
+            } catch (IllegalArgumentException e) {
+                LOG.info("round {} is drawn again: {}", planned, e.getMessage());
+            }
+        }
+        return round(check, InjectionStyle.NO_FAULTS, turn, dice);
+    }
+
+    private static boolean isMain(Check check) {
+        return MAIN.contains(check.name());
+    }
+
+    /** The inverse of a workload's weight. Each inconclusive round halves its share. */
+    private double stride(Check check) {
+        int weight = (isMain(check) ? MAIN_WEIGHT : 1)
+                * (check.isNamed() || lessons.isPromising(check.name()) ? NAMED_FACTOR : 1);
+        return (double) (1 << lessons.setbacks(check.name())) / weight;
+    }
+
+    /** How much of its share a style has had, above all with this workload. */
+    private double use(Check check, InjectionStyle style) {
+        int withWorkload = pairTurns.getOrDefault(new Pair(check.name(), style), 0);
+        return (2.0 * withWorkload + styleTurns.getOrDefault(style, 0)) / style.weight(scope);
+    }
+
+    private Round round(Check check, InjectionStyle style, int turn, Dice dice) {
+        if (style == InjectionStyle.GUIDED) {
+            GuidedSearch search = searches.computeIfAbsent(check.name(), any -> search(check, dice));
+            return new Round(planned, style, search.tests().next(), search, Map.of());
+        }
+        TestSettings settings = settings(check, style, turn, dice);
+        Map<String, String> variables = variables(style, dice);
+        Test test = tests.of(check.name(), settings, variables, new Seed(dice.below(SEEDS)));
+        return new Round(planned, style, test, RunWatch.NOBODY, variables);
+    }
+
+    /** Rounds that look for old states set every variable. In the others, each has its usual value half of the time. */
+    private Map<String, String> variables(InjectionStyle style, Dice dice) {
+        Map<String, String> drawn = new TreeMap<>();
+        scope.reach().variables().forEach((name, values) -> {
+            if (style == InjectionStyle.AGED || style == InjectionStyle.CRASH_POINTS || dice.below(2) == 0) {
+                drawn.put(name, dice.oneOf(values));
+            }
+        });
+        return drawn;
+    }
+
+    private GuidedSearch search(Check check, Dice dice) {
+        TestSettings settings = settings(check, InjectionStyle.GUIDED, 0, dice);
+        Test first = tests.of(check.name(), settings, Map.of(), new Seed(dice.below(SEEDS)));
+        return new GuidedSearch(
+                first, Integer.MAX_VALUE, tests.choosesLatency(), false, tests.drafts(check.name(), settings, kept));
+    }
+
+    private TestSettings settings(Check check, InjectionStyle style, int turn, Dice dice) {
+        if (!scope.reach().realTime()) {
+            return simulated.settings(planned, check, style, turn, tests.common(), dice);
+        }
+        TestSettings load =
+                RoundLoad.of(check, style, turn, scope, lessons, dice).applyTo(tests.common());
+        FaultMix mix = FaultMix.of(style, turn, scope, lessons, dice);
+        TestSettings real = new RealTimeRound(scope, lessons, traps).settings(style, mix, load, dice);
+        return DURABLE.contains(check.name()) ? RealTimeRound.withTimeToReadAll(real) : real;
+    }
+}

@@ -1,0 +1,18 @@
+package dev.faultline.kubernetes.internal.cluster;
+
+import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.safety.Watchdog;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+/** What all nodes of a run have in common. */
+record SharedNodeContext(
+        RunNamespace namespace, PodWatch pods, RelayPod relay, Watchdog watchdog, Diagnostics diagnostics) {
+
+    KubernetesClient client() {
+        return namespace.client();
+    }
+
+    Clock clock() {
+        return namespace.clock();
+    }
+}

@@ -1,0 +1,6 @@
+package dev.faultline.kubernetes.internal.safety;
+
+/** A cluster that has a watchdog. */
+public interface HasWatchdog {
+    Watchdog watchdog();
+}

@@ -1,0 +1,189 @@
+package dev.faultline.clients.internal.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.faultline.clients.internal.http.Condition.Truth;
+import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A test of one place in a reply or in a command's output.
+ *
+ * @param present whether there must be something at that place
+ * @param comparison what must be there; empty for anything
+ */
+record ConditionClause(Selector place, boolean present, Optional<Comparison> comparison) {
+    private static final String START = "(?:[/$]|(?:header|cookie)\\s+)";
+    private static final String OPERATOR = "[=!<>]=|[=<>]|(?<=\\s)matches(?=\\s)";
+
+    private static final String BRACKETED = "\\['[^']*']|\\[\"[^\"]*\"]";
+    private static final String LETTER = BRACKETED + "|[^\\s=<>!]";
+
+    /** A name may contain the characters of an operator, unless it then reads as a comparison with a value. */
+    private static final Pattern PRESENCE = Pattern.compile(
+            "(no|has)\\s+(" + START + "(?:" + BRACKETED + "|(?!=+[^=/]|(?<!/)[<>](?:-?[\\d.]+$|[\"']))\\S)*+)");
+
+    /** An equality whose name contains such characters, as {@code /a->b=up} and {@code /List<Long>=1} do. */
+    private static final Pattern EQUALITY =
+            Pattern.compile("(?s)(?!\\$)(?![^=]*(?:\\s(?i:and|or|matches)\\s|&&|\\|\\||,\\s))(" + START
+                    + "(?:<\\w[^=<>]*>|[<>!](?!\\s*=)|[^=<>!])*?)\\s*(==?)\\s*(.*)");
+
+    /** The part of a JSON Pointer before what may be meant as an index, a wildcard or an operator. */
+    private static final Pattern AMBIGUOUS = Pattern.compile("(?=/)([^\\s=]*?)(?:/?\\[[\\d*]+]|/\\*|([<>]))");
+
+    private static final Pattern COMPARISON = Pattern.compile("(?s)(output|" + START + "(?:" + LETTER
+            + "| (?!matches\\s)(?=[^\\s=<>!/$]))*+)\\s*(" + OPERATOR + ")\\s*(.*)");
+
+    /** A value may contain the word "and", so the word separates only before another test. */
+    private static final Pattern AND = Pattern.compile(
+            "\\s+and\\s+(?=(?:no|has)\\s+" + START + "|(?:output\\s*|" + START + "[^=]*?)(?:" + OPERATOR + "))");
+
+    /**
+     * Parses tests that are joined by "and".
+     *
+     * @param others the other forms that the setting allows, for the message
+     * @throws IllegalArgumentException if the text is not understood, or its result is the same for every answer
+     */
+    static Set<ConditionClause> allOf(String text, String others) {
+        List<ConditionClause> all =
+                Stream.of(AND.split(text, -1)).map(one -> of(one, others)).toList();
+        for (ConditionClause clause : all) {
+            if (all.stream().anyMatch(clause::excludes) || !clause.allowsSomeValue(all)) {
+                throw new IllegalArgumentException(
+                        "\"" + text + "\" can never hold, because of what it asks of " + clause.place.text());
+            }
+        }
+        return Set.copyOf(all);
+    }
+
+    private static ConditionClause of(String text, String others) {
+        Matcher presence = PRESENCE.matcher(text);
+        Matcher compared = (EQUALITY.matcher(text).matches() ? EQUALITY : COMPARISON).matcher(text);
+        if (!presence.matches() && !compared.matches()) {
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" must be " + others + " or tests joined by \"and\": has /a,"
+                            + " no /a, or a comparison such as /a=0 with =, !=, <, <=, >, >= or matches");
+        }
+        Selector place = Selector.of(
+                presence.matches() ? presence.group(2) : compared.group(1).replaceFirst("^output", "\\$"));
+        try {
+            return presence.matches()
+                    ? new ConditionClause(place, presence.group(1).equals("has"), Optional.empty())
+                    : new ConditionClause(
+                            place, true, Optional.of(Comparison.of(compared.group(2), compared.group(3))));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("\"" + text + "\" " + e.getMessage(), e);
+        }
+    }
+
+    ConditionClause {
+        long wildcards =
+                place.steps().stream().filter(step -> step.name().isEmpty()).count();
+        if (comparison.isEmpty()
+                && place.isInBody()
+                && wildcards == place.steps().size()) {
+            throw new IllegalArgumentException("must name a field or an index, as in /0");
+        }
+        if (wildcards > 0
+                && comparison
+                        .filter(it -> !it.isPattern() && !it.text().startsWith("["))
+                        .isPresent()) {
+            throw new IllegalArgumentException("must compare with a list, because * selects one");
+        }
+    }
+
+    /** Nothing can be below a missing place, a number or a plain value. */
+    private boolean excludes(ConditionClause other) {
+        boolean below = place.isInBody()
+                && other.place.steps().size() > place.steps().size()
+                && Collections.indexOfSubList(other.place.steps(), place.steps()) == 0;
+        if (!present) {
+            return other.present && (below || hasPlaceOf(other));
+        }
+        boolean plain = comparison
+                .filter(it -> it.isOrder() || (it.isEquality() && !it.text().matches("[\\[{].+.")))
+                .isPresent();
+        return plain && below && (other.present || place.steps().isEmpty());
+    }
+
+    private boolean hasPlaceOf(ConditionClause other) {
+        return (place.isInBody() && other.place.isInBody())
+                ? place.steps().equals(other.place.steps())
+                : place.equals(other.place);
+    }
+
+    /** A pattern takes part only if an equality gives the value. */
+    private boolean allowsSomeValue(List<ConditionClause> all) {
+        List<Comparison> here = all.stream()
+                .filter(this::hasPlaceOf)
+                .flatMap(clause -> clause.comparison.stream())
+                .toList();
+        boolean given = here.stream().anyMatch(Comparison::isEquality);
+        return here.isEmpty()
+                || here.stream()
+                        .flatMap(Comparison::samples)
+                        .anyMatch(
+                                value -> here.stream().allMatch(it -> (it.isPattern() && !given) || it.accepts(value)));
+    }
+
+    Truth on(Reply reply) {
+        if (!place.isInBody()) {
+            return Truth.of(place.find(reply).filter(this::accepts).isPresent() == present);
+        }
+        boolean mayGoOn = !reply.isComplete()
+                && place.steps().isEmpty()
+                && comparison
+                        .filter(it -> !it.isEquality()
+                                || it.accepts(reply.content())
+                                || it.text().startsWith(Reply.text(reply.content())))
+                        .isPresent();
+        return reply.isEncoded() || reply.isCut() || mayGoOn ? Truth.UNDECIDED : on(reply.content(), reply.isJson());
+    }
+
+    /** @param content a JSON document, or any other text as one string */
+    Truth on(JsonNode content, boolean isJson) {
+        Optional<JsonNode> found = place.find(content);
+        if (found.isEmpty() && isMisread(content)) {
+            return Truth.UNDECIDED;
+        }
+        if (!present) {
+            // An error page lacks every field, so only a JSON document can show that one is missing.
+            return content.isContainerNode() ? Truth.of(found.isEmpty()) : Truth.UNDECIDED;
+        }
+        boolean unreadable = !isJson
+                && !content.asText().isEmpty()
+                && (found.isEmpty() || comparison.filter(Comparison::isOrder).isPresent());
+        return unreadable
+                ? Truth.UNDECIDED
+                : Truth.of(found.filter(this::accepts).isPresent());
+    }
+
+    /** Whether the document shows that {@code /a[0]} or {@code /a>b} is not meant as a name, since "a" is a list or a number. */
+    private boolean isMisread(JsonNode content) {
+        Matcher start = AMBIGUOUS.matcher(place.text());
+        return start.lookingAt()
+                && (start.group(1).isEmpty() ? Selector.WHOLE : Selector.of(start.group(1)))
+                        .find(content)
+                        .filter(start.group(2) == null ? JsonNode::isArray : JsonNode::isNumber)
+                        .isPresent();
+    }
+
+    /** Adds the condition to an answer that does not meet it. */
+    static String explain(String condition, Outcome outcome, String answer) {
+        if (outcome == Outcome.FALSE || outcome == Outcome.FAILED) {
+            return "expected " + condition + ", but got: " + answer;
+        }
+        return outcome == Outcome.NO_ANSWER && condition.matches("(?s).*/\\S*(\\[[\\d*]+]|(?<=/)\\*).*")
+                ? "for a list, " + condition + " needs a JSONPath such as $.items[0]; got: " + answer
+                : answer;
+    }
+
+    private boolean accepts(JsonNode found) {
+        return comparison.map(it -> it.accepts(found)).orElse(true);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.faultline.clients.internal.http;
+
+import dev.faultline.harness.option.Words;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One part of the {@code client} setting, as plain maps, lists and strings.
+ *
+ * @param path the keys that lead to this part, such as {@code set.add}; error messages begin with it
+ */
+record DeclarationNode(String name, String path, @Nullable Object value) {
+
+    IllegalArgumentException wrong(String problem) {
+        return new IllegalArgumentException(where() + ": " + problem);
+    }
+
+    private String where() {
+        return path.isEmpty() ? "client" : "client: " + path;
+    }
+
+    boolean isMapping() {
+        return value instanceof Map;
+    }
+
+    String text() {
+        if (value instanceof String || value instanceof Number || value instanceof Boolean) {
+            return value.toString();
+        }
+        throw wrong(
+                value == null
+                        ? "has no value"
+                        : "must be a string; in YAML, put quotes around a value that begins with { or [");
+    }
+
+    /** Parses the text. The parser's error message gets the path of this part as its prefix. */
+    <T> T parse(Function<String, T> parser) {
+        String text = text();
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The items of a list, or this part alone. */
+    List<DeclarationNode> each() {
+        return value instanceof Collection<?> items
+                ? items.stream()
+                        .map(item -> new DeclarationNode(name, path, item))
+                        .toList()
+                : List.of(this);
+    }
+
+    List<DeclarationNode> entries() {
+        if (!(value instanceof Map<?, ?> map)) {
+            throw wrong("must be a mapping of names to values");
+        }
+        return map.entrySet().stream()
+                .map(entry -> {
+                    String key = String.valueOf(entry.getKey());
+                    return new DeclarationNode(key, path.isEmpty() ? key : path + "." + key, entry.getValue());
+                })
+                .toList();
+    }
+
+    /** The entry with this name. A string has no entries. */
+    Optional<DeclarationNode> get(String key) {
+        return isMapping()
+                ? entries().stream().filter(entry -> entry.name.equals(key)).findFirst()
+                : Optional.empty();
+    }
+
+    DeclarationNode need(String key) {
+        return get(key).orElseThrow(() -> wrong(key + " is missing"));
+    }
+
+    /** Rejects entries with other names, except for extensions, which begin with {@code x-}. */
+    void allow(Collection<String> keys) {
+        for (DeclarationNode entry : entries()) {
+            if (!keys.contains(entry.name) && !entry.name.startsWith("x-")) {
+                throw Words.unknown(where(), "setting", entry.name, keys);
+            }
+        }
+    }
+}
