@@ -73,11 +73,11 @@ class HuntScopeTest {
 
     @Test
     void a_cluster_keeps_its_live_traps() throws IOException {
-        HuntScope.Reach reach =
-                scope("a: {image: db}, b: {image: db}", "disk:lose").reach();
+        HuntScope.Reach reach = scope("a: {image: db}, b: {image: db}", "disk:lose", "disk:reorder")
+                .reach();
 
         assertThat(reach.imageShapes()).isEmpty();
-        assertThat(reach.traps()).containsExactly(TrapEffect.LOSE);
+        assertThat(reach.traps()).containsExactly(TrapEffect.LOSE, TrapEffect.REORDER);
     }
 
     /** Docker's capabilities, whatever this machine supports. */

@@ -107,8 +107,11 @@ public final class Coverage {
                 .map(CrashImagesRecord.Failure::diagnosis)
                 .findFirst();
         if (diagnosis.isPresent()) {
-            List<String> powerFailures =
-                    scope.faultWords().stream().filter(Guarantees::bringsImages).toList();
+            List<String> powerFailures = round.observed().images().orElseThrow().coverage().stream()
+                    .filter(row -> row.failed() > 0)
+                    .map(row -> "disk:" + row.shape())
+                    .distinct()
+                    .toList();
             return new Finding(round, shown, powerFailures, 1, true, null, diagnosis.get());
         }
         Optional<TrapSearch> search = pairs.searchOf(round);

@@ -64,8 +64,15 @@ final class CrashImageRounds {
         List<String> faults = scope.restartsAndActions(any -> true);
         Duration load = Duration.ofSeconds(Math.max(round.toSeconds() / PARTS, 3L * faults.size()));
         Duration interval = Duration.ofMillis(load.toSeconds() * 10 / (faults.size() + 2) * 100);
-        TestSettings settings = new FaultMix(faults, scope.targets(), Duration.ofMillis(100), interval, 1, load)
-                .applyTo(RoundLoad.ofStorage(checks.get(turn), scope, RATE).applyTo(common))
+        // Unlike in other rounds, the load may be extended, so that the recording has a restart and every action.
+        TestSettings settings = RoundLoad.ofStorage(checks.get(turn), scope, RATE)
+                .applyTo(common)
+                .with(Setting.TIME_LIMIT, load)
+                .with(Setting.SAFETY_ONLY, true)
+                .with(Setting.FAULTS, faults)
+                .with(Setting.TARGETS, scope.targets())
+                .with(Setting.FAULT_HOLD, Duration.ofMillis(100))
+                .with(Setting.FAULT_INTERVAL, interval)
                 .with(Setting.CRASH_IMAGES, round.minusSeconds(round.toSeconds() / PARTS))
                 .with(Setting.CRASH_SHAPES, scope.reach().imageShapes())
                 .with(Setting.STOP_ON_VIOLATION, keepGoing ? false : null);
