@@ -3,23 +3,10 @@ package dev.faultline.harness.time;
 import java.util.function.BooleanSupplier;
 
 /** A view of a virtual scheduler whose time starts at a later origin. */
-final class OffsetScheduler implements Scheduler {
-    private final VirtualScheduler whole;
-    private final long origin;
-
-    OffsetScheduler(VirtualScheduler whole, long origin) {
-        this.whole = whole;
-        this.origin = origin;
-    }
-
+record OffsetScheduler(VirtualScheduler whole, long origin) implements Scheduler {
     @Override
     public long nanos() {
         return whole.nanos() - origin;
-    }
-
-    @Override
-    public long origin() {
-        return origin;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.faultline.clients.internal;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,14 +28,19 @@ public final class ExecutableLookup {
                             ? " is not executable (chmod +x)"
                             : " does not exist or is not a file"));
         }
+        return onPath(program)
+                .orElseThrow(() -> new IllegalArgumentException(field + ": no program \"" + program
+                        + "\" on the PATH (for a program of your own, give its path, such as ./" + program + ")"));
+    }
+
+    /** Searches the {@code PATH}, and then these further directories. */
+    public static Optional<Path> onPath(String program, String... further) {
         String path = System.getenv().getOrDefault("PATH", "");
-        return Stream.of(path.split(Pattern.quote(File.pathSeparator)))
+        return Stream.concat(Stream.of(path.split(Pattern.quote(File.pathSeparator))), Stream.of(further))
                 .filter(place -> !place.isEmpty() && !program.isEmpty())
                 .map(place -> Path.of(place).resolve(program).toAbsolutePath())
                 .filter(ExecutableLookup::isProgram)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(field + ": no program \"" + program
-                        + "\" on the PATH (for a program of your own, give its path, such as ./" + program + ")"));
+                .findFirst();
     }
 
     private static boolean isProgram(Path file) {

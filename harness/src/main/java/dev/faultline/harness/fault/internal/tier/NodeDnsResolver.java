@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Name resolution on one node. During a fault, the node's queries go to a dnsdist that applies the fault's rules and
  * forwards the rest to the engine's name server. The application's container shares the node's network and resolver.
  */
-final class NodeDnsResolver {
+record NodeDnsResolver(Field field, Node node) {
     private static final int PORT = 32_003;
     private static final String TABLE = "dns";
     private static final String FOLDER = "/run/faultline-dns";
@@ -43,14 +43,6 @@ final class NodeDnsResolver {
 
     /** NAT applies to new flows only, and balancers keep one socket for all their queries. */
     private static final String FORGET_FLOWS = "conntrack -D -p udp --dport 53 > /dev/null 2>&1 || true";
-
-    private final Field field;
-    private final Node node;
-
-    NodeDnsResolver(Field field, Node node) {
-        this.field = field;
-        this.node = node;
-    }
 
     /** The result of a lookup; no addresses if it failed. */
     record Lookup(SortedSet<String> addresses, long millis) {}

@@ -21,28 +21,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Creates the record for {@code test.json}. It queries the cluster before the run's clock starts. */
-final class TestRecords {
+record TestRecords(Test test, String provider, List<String> nodes, String version, Map<String, String> environment) {
     /** These are stored in other forms. Do not extend the list: any newer setting goes into {@link TestRecord#settings}. */
     private static final List<String> OF_FIRST_RELEASES = Words.list("""
         --nodes, --concurrency, --rate, --open-loop, --time-limit, --faults, --fault-limit, --schedule, --targets,
         --fault-interval, --fault-hold, --overlap, --op-timeout, --slow-after, --recovery-time, --latency, --option,
         --backup-at, --expect, --prometheus, --scrape, --alert-rules, --scrape-interval, --plot, --objective,
         --capture, --safety-only, --stop-on-violation""");
-
-    private final Test test;
-    private final String provider;
-    private final List<String> nodes;
-    private final String version;
-    private final Map<String, String> environment;
-
-    private TestRecords(
-            Test test, String provider, List<String> nodes, String version, Map<String, String> environment) {
-        this.test = test;
-        this.provider = provider;
-        this.nodes = nodes;
-        this.version = version;
-        this.environment = environment;
-    }
 
     static TestRecords about(Test test, Provider provider, Cluster cluster) {
         Map<String, String> environment = new TreeMap<>(cluster.environment());

@@ -4,6 +4,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.url.UrlSystem;
 import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.ExecutableLookup;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.internal.FileTrees;
 import dev.faultline.harness.run.Console;
@@ -15,7 +16,6 @@ import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.ProcessorTime;
 import dev.faultline.harness.time.Seed;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,11 +74,7 @@ final class BenchHttp {
 
     /** Debian puts nginx into a directory that is only on root's PATH. */
     private static Path program(String name) {
-        String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
-        return Stream.of(path.split(File.pathSeparator))
-                .map(directory -> Path.of(directory, name).toAbsolutePath())
-                .filter(Files::isExecutable)
-                .findFirst()
+        return ExecutableLookup.onPath(name, "/usr/sbin")
                 .orElseThrow(() -> new IllegalArgumentException(
                         "bench http: needs " + name + " on the PATH (on Debian: apt-get install wrk nginx-light)"));
     }

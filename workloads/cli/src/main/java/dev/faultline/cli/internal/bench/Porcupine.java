@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Pair;
+import dev.faultline.clients.internal.ExecutableLookup;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,9 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +45,7 @@ record Porcupine(Path program, Path folder) {
     }
 
     private static String go() throws IOException {
-        String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
-        return Stream.concat(Stream.of(path.split(":")), Stream.of("/usr/local/go/bin"))
-                .map(folder -> Path.of(folder, "go"))
-                .filter(Files::isExecutable)
-                .findFirst()
+        return ExecutableLookup.onPath("go", "/usr/local/go/bin")
                 .orElseThrow(() -> new IOException("no Go toolchain on the PATH"))
                 .toString();
     }
