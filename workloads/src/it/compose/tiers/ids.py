@@ -1,11 +1,13 @@
-"""Answers each request with the host name and the number of requests that this process has executed."""
+"""Answers each request with the host name, the start time and the number of requests that this process has executed."""
 
 import itertools
 import os
 import signal
 import socket
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
+started = time.time_ns()
 executed = itertools.count(1)
 
 
@@ -19,7 +21,7 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         self.rfile.read(int(self.headers["Content-Length"]))
-        body = f"{socket.gethostname()}/{os.getpid()}/{next(executed)}".encode()
+        body = f"{socket.gethostname()}/{started}/{next(executed)}".encode()
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()

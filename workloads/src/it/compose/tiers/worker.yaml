@@ -3,6 +3,7 @@ services:
   worker:
     image: faultline/shop-app
     command: [sleep, infinity]
+    init: true
     deploy: {replicas: 2}
 x-faultline:
   client: http://{host}:{port}/health
