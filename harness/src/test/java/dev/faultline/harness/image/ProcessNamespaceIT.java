@@ -169,6 +169,8 @@ class ProcessNamespaceIT {
         start(running("exec " + SERVER));
         await(() -> field.system().ready(node));
 
+        assertThat(Processes.children(node, field.system().process(node).orElseThrow()))
+                .isEmpty();
         assertThat(node.shell().exec("pkill", "-9", "other").exit()).isEqualTo(1);
         assertPkillReachesTheNode();
         node.shell().exec("pkill", "-9", "server").orThrow();

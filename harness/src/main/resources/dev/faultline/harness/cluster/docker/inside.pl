@@ -104,7 +104,11 @@ sub attach {
 sub first_line { open my $file, '<', shift or return ''; return scalar <$file> }
 
 # A pattern that matches nothing in the application may mean a process that a fault started on the node.
-sub retry_on_node { exec "/usr/bin/$1", @ARGV if $0 =~ m{/(pkill|pgrep|pidof|ps)$} }
+# An ID, as in "pkill -P 1", must mean such a process too.
+sub retry_on_node {
+    return if grep { /^(?:-[Pp]|--\w+=)?(\d+)$/ && !started_on_node($1) } @ARGV;
+    exec "/usr/bin/$1", @ARGV if $0 =~ m{/(pkill|pgrep|pidof|ps)$};
+}
 
 # Both namespaces may have an ID. It means the node's process only if a command of the harness started that one.
 sub started_on_node {
