@@ -1,4 +1,4 @@
-# A ZooKeeper release on Java 8, which all releases support. ../build-image downloads both first.
+# A ZooKeeper release on Java 8, or from 3.10 on Java 21. ../build-image downloads both first.
 ARG BASE=debian:bookworm-slim
 FROM ${BASE}
 COPY conda /opt/conda
