@@ -41,6 +41,9 @@ class CurrentReleaseBugsIT {
 
     private static final String LOST = "elements? (\\d+ )?(were|was) lost";
     private static final Map<String, Expected> EXPECTED = Map.ofEntries(
+            Map.entry("unqlite", new Expected(1, "(?s)" + LOST + ".* of db_unqlite_journal", 1)),
+            Map.entry("pogreb", new Expected(1, "further writes and a kill, .*" + LOST, 1)),
+            Map.entry("goleveldb", new Expected(1, "manifest corrupted", 1)),
             Map.entry("fuseki", new Expected(1, "Failed to read the journal entry data", 1)),
             Map.entry("tantivy", new Expected(1, LOST, 1)),
             Map.entry("badger", new Expected(1, "file does not exist for table", 1)),

@@ -84,6 +84,24 @@ class StoreCrashImagesIT {
         assertThat(hunt(system, workload, variables, 1).crashImages().table()).anyMatch(row -> row.failed() > 0);
     }
 
+    /** This is why the other tests add remove-lock-file.yaml. */
+    @Test
+    void postgres_refuses_the_empty_lock_file_of_a_crashed_start() throws Exception {
+        Harness run = Harness.start(
+                results,
+                Map.of("BASE", TutorialIT.baseImage()),
+                "run",
+                "--system=" + STORES.resolve("postgres/compose.yaml"),
+                "--workload=register",
+                "--trap=kill first-write postmaster.pid 1 during restart",
+                "--faults=kill",
+                "--time-limit=15",
+                "--recovery-time=20s");
+
+        assertThat(run.exitCode()).as(run.output()).isOne();
+        assertThat(run.output()).contains("lock file \"postmaster.pid\" is empty");
+    }
+
     /** SQLite documents that "FULL is not necessarily durable across a power loss in rollback mode". */
     @Test
     void sqlite_loses_a_commit_whose_deletion_of_the_journal_was_not_synced() throws Exception {
