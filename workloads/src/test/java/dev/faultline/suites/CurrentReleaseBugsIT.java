@@ -49,7 +49,7 @@ class CurrentReleaseBugsIT {
             Map.entry("badger", new Expected(1, "file does not exist for table", 1)),
             Map.entry("buntdb", new Expected(1, "total", 5)),
             Map.entry("chroma", new Expected(2, "EOF while parsing", 1)),
-            Map.entry("zookeeper", new Expected(1, LOST, 5)),
+            Map.entry("zookeeper", new Expected(1, "replicas still differ", 5)),
             Map.entry("etcd", new Expected(1, "SIGBUS|bus error|unexpected fault address", 1)));
 
     @TempDir
