@@ -260,7 +260,7 @@ class CrashPointsIT {
     void a_sweep_that_late_data_ends_before_its_first_trap_does_not_pass() throws Exception {
         Harness run = run(2, "run " + SHORT + " --time-limit=40", system(LATE), "--trap=kill everywhere");
 
-        assertThat(run.verdict().sentence()).contains("the sweep ended before any trap sprang");
+        assertThat(run.verdict().sentence()).contains("the crash-point search ended before any trap sprang");
     }
 
     @Test

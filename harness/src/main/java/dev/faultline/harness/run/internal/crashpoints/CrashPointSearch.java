@@ -166,11 +166,11 @@ public final class CrashPointSearch {
                 faults.addIncident(
                         e.getMessage() + (suspects.isEmpty() ? "" : " after the trap " + trials.latestTraps()));
             } else if (e.ending != Ending.LIMIT && !hasSprung()) {
-                faults.addIncident("the sweep ended before any trap sprang, because " + e.getMessage());
+                faults.addIncident("the crash-point search ended before any trap sprang, because " + e.getMessage());
             }
         } catch (RuntimeException | Error e) {
-            LOG.error("the sweep went wrong", e);
-            faults.addIncident("the harness could not go on with the sweep: " + e.getMessage());
+            LOG.error("the crash-point search went wrong", e);
+            faults.addIncident("the harness could not go on with the crash-point search: " + e.getMessage());
         } finally {
             overtime = Math.max(0, field.clock().nanos() - deadline);
             load.end();
@@ -322,7 +322,8 @@ public final class CrashPointSearch {
         }
 
         if (ending == Ending.LOSS || ending == Ending.FATAL_LOG) {
-            SkippedChecks.add(folder, "further traps (the sweep ended at missing data or a fatal log line)");
+            SkippedChecks.add(
+                    folder, "further traps (the crash-point search ended at missing data or a fatal log line)");
         }
         List<Point> points = census.points();
         boolean readLater = finallyRead && !(test.workload() instanceof ReadsBack);

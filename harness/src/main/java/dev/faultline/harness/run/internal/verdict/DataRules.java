@@ -85,7 +85,8 @@ final class DataRules {
                         ? new RuleResult.Evidence(
                                 "acknowledged writes were read back after " + NameList.count(read, "trap"))
                         : new RuleResult.Doubt(
-                                Cause.NO_EVIDENCE, "the sweep read back no acknowledged write after any trap"));
+                                Cause.NO_EVIDENCE,
+                                "the crash-point search read back no acknowledged write after any trap"));
     }
 
     static List<RuleResult> repliesWereUnderstood(StoredRun run) {

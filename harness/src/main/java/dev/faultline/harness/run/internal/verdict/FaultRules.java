@@ -21,7 +21,7 @@ final class FaultRules {
     static List<RuleResult> metLoad(StoredRun run) {
         // A crash-point search stops its clients during a crash, so that no write can hide a loss.
         if (run.isScripted() || CrashTrialsRecord.read(run.folder()).isPresent()) {
-            return RuleResult.exempt("the clients of a script or a sweep need not send during faults");
+            return RuleResult.exempt("the clients of a script or a crash-point search need not send during faults");
         }
         return List.copyOf(withoutLoad(run.test(), run.history(), run.earlier().inWindow(run.faults())));
     }

@@ -136,7 +136,7 @@ final class TroubleshootingPage {
             case FAULTS_REFUSED -> "Kubernetes refused every fault.";
             case UNHEALTHY_START -> "Over a tenth of one kind of request (`--max-errors`) failed before any fault.";
             case NO_PROGRESS -> "Nothing, or only reads, succeeded during a fault that left a quorum.";
-            case START_GIVEN_UP -> "A sweep stopped restarting a node that repeated its error.";
+            case START_GIVEN_UP -> "A crash-point search stopped restarting a node that repeated its error.";
             case NOT_RECOVERED -> "The cluster stayed unhealthy after the last fault.";
             case UNREAD_REPLIES -> "The [HTTP client](../your-system/http.md) could not interpret a reply.";
             case LIVE_CHECK_UNCONFIRMED -> "The final check did not confirm the violation that stopped the run.";

@@ -143,7 +143,7 @@ final class SettingOptions {
                         "A fault that waits for a file call, as in 'kill first-write log.#'. The form is EFFECT[@NODE] CALL FILE [N] [first-start]."
                                 + " The effects are kill, lose, torn, reorder, lose-strict, eio, full and delay. The calls are create, first-write, write,"
                                 + " sync, resize, rename and delete.",
-                        "'EFFECT everywhere' sweeps all crash points. 'during WHAT' in place of first-start repeats one trial of a sweep; WHAT is load, restart,"
+                        "'EFFECT everywhere' searches all crash points. 'during WHAT' in place of first-start repeats one attempt of that search; WHAT is load, restart,"
                                 + " leader-change, lag-N, recovery or an action.",
                         "'kill log REGEX' kills a node that logs a match, and 'kill leader-change' a new leader. Repeat the option for several traps."),
                 value(Setting.FIRST_FAULT, "TIME", "Lets the cluster work for this long before the first fault."),
