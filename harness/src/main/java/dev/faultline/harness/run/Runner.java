@@ -68,7 +68,7 @@ public final class Runner {
 
     /** Lets a crash-point search go on where earlier ones have ended. */
     public void sweepAfter(CrashTrialsRecord.Earlier earlier) {
-        run.swept = earlier;
+        run.earlierSearches = earlier;
     }
 
     /** Records the history into this buffer instead of the run's directory. */

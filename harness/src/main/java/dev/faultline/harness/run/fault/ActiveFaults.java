@@ -67,7 +67,8 @@ final class ActiveFaults {
 
     /** Whether the heal of this fault starts its nodes without waiting for their answer. */
     boolean isHealedAtOnce(Fault fault) {
-        return (pacing.rapid() && FailedRestartDetector.isCrash(fault)) || (pacing.sweeps() && fault instanceof Trap);
+        return (pacing.rapid() && FailedRestartDetector.isCrash(fault))
+                || (pacing.searchesPoints() && fault instanceof Trap);
     }
 
     /** Adds a fault that is about to be injected, and returns its view of the others. */

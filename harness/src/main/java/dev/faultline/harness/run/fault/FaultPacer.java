@@ -115,7 +115,7 @@ final class FaultPacer {
                 && healed instanceof Planned
                 && healed.number() < plan.faults().size()
                 && plan.faults().get(healed.number()) instanceof Planned;
-        if (pacing.traps() && !pacing.sweeps() && isLimited() && !randomFollows) {
+        if (pacing.traps() && !pacing.searchesPoints() && isLimited() && !randomFollows) {
             boolean unused = awaitRecovery(deadline);
         }
     }

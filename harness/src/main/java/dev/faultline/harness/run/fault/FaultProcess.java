@@ -390,7 +390,7 @@ public final class FaultProcess {
     private Recovery awaitRecovery() {
         ending = true;
         disarm();
-        if (!pacing.sweeps() && (!pacing.optionalTriggers() || !pacing.traps())) {
+        if (!pacing.searchesPoints() && (!pacing.optionalTriggers() || !pacing.traps())) {
             triggers.failures().forEach(records::fail);
         }
         Long healedAt = records.windows().stream()

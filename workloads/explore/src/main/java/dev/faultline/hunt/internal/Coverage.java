@@ -68,7 +68,7 @@ public final class Coverage {
         if (result.isConclusive()) {
             seen.checks().forEach((name, state) -> checks.merge('"' + name + '"', state, CheckCoverage.BEST));
         }
-        seen.sweep().ifPresent(sweep -> pairs.add(result, sweep, false));
+        seen.pointSearch().ifPresent(pointSearch -> pairs.add(result, pointSearch, false));
         images.add(result);
         excused += result.leftNodeDown() && !result.isConclusive() ? 1 : 0;
         aged |= seen.createdFilesUndisturbed();
@@ -77,8 +77,8 @@ public final class Coverage {
                 && !seen.createdFilesUndisturbed();
         // The round that repeats a crash-point search's failed trial names the trap to blame, and has a short command.
         boolean repeats = suspicious != null
-                && suspicious.observed().sweep().isPresent()
-                && seen.sweep().filter(RoundTrials::isConfirmation).isPresent();
+                && suspicious.observed().pointSearch().isPresent()
+                && seen.pointSearch().filter(RoundTrials::isConfirmation).isPresent();
         if (result.suspicious() && (suspicious == null || repeats)) {
             suspicious = result;
         }
@@ -89,7 +89,7 @@ public final class Coverage {
 
     /** Counts only the trials of a crash-point search that was stopped early. */
     public void addStopped(RoundResult result) {
-        result.observed().sweep().ifPresent(sweep -> pairs.add(result, sweep, true));
+        result.observed().pointSearch().ifPresent(pointSearch -> pairs.add(result, pointSearch, true));
     }
 
     /** A violation, with the repetitions that the rounds themselves have made. */
@@ -172,12 +172,13 @@ public final class Coverage {
     private Map<String, Double> stages(double seconds, double loadSeconds) {
         Map<String, Double> stages = new LinkedHashMap<>();
         pairs.millis().forEach((stage, millis) -> stages.put("sweeps: " + stage, millis / 1e3));
-        double swept = stages.values().stream().mapToDouble(Double::doubleValue).sum();
-        stages.put("other load", Math.max(0, loadSeconds - swept));
+        double searched =
+                stages.values().stream().mapToDouble(Double::doubleValue).sum();
+        stages.put("other load", Math.max(0, loadSeconds - searched));
         images.total().ifPresent(total -> stages.put("crash images", total.seconds()));
         stages.put(
                 "starting, ending and checking rounds",
-                Math.max(0, seconds - images.seconds() - Math.max(loadSeconds, swept)));
+                Math.max(0, seconds - images.seconds() - Math.max(loadSeconds, searched)));
         return stages;
     }
 

@@ -32,7 +32,7 @@ final class CrashPointCoverage {
     private final ResumedHunt continuation;
 
     /** The crash-point searches, each with what its repetitions have shown. */
-    private final List<TrapSearch> sweeps = new ArrayList<>();
+    private final List<TrapSearch> pointSearches = new ArrayList<>();
 
     private final Set<RoundResult> stoppedRounds = new HashSet<>();
 
@@ -54,30 +54,30 @@ final class CrashPointCoverage {
     }
 
     /** @param stopped whether the round is inconclusive because the hunt was stopped */
-    void add(RoundResult round, RoundTrials swept, boolean stopped) {
-        CrashTrialsRecord sweep = swept.record();
+    void add(RoundResult round, RoundTrials searched, boolean stopped) {
+        CrashTrialsRecord pointSearch = searched.record();
         if (stopped) {
             stoppedRounds.add(round);
         }
-        if (!swept.isConfirmation()) {
-            censuses.put(round.workload(), sweep);
-            sweeps.add(new TrapSearch(round, swept));
-        } else if (!stopped && !sweeps.isEmpty()) {
-            TrapSearch search = sweeps.get(sweeps.size() - 1);
-            search.learn(round, swept);
+        if (!searched.isConfirmation()) {
+            censuses.put(round.workload(), pointSearch);
+            pointSearches.add(new TrapSearch(round, searched));
+        } else if (!stopped && !pointSearches.isEmpty()) {
+            TrapSearch search = pointSearches.get(pointSearches.size() - 1);
+            search.learn(round, searched);
             if (round.symptoms().stream().anyMatch(symptom -> symptom.startsWith(FailedStartRule.NAME + ":"))) {
                 unconfirmed.remove(search.origin);
             }
         }
-        if (round.violated() || round.suspicious() || swept.givenUp() != null) {
-            sweep.trials().forEach(trial -> suspected.add(trial.pair()));
+        if (round.violated() || round.suspicious() || searched.givenUp() != null) {
+            pointSearch.trials().forEach(trial -> suspected.add(trial.pair()));
         }
-        leftOut.addAll(sweep.leftOut());
-        sweep.millis().forEach((stage, time) -> millis.merge(stage, time, Long::sum));
-        if (swept.givenUp() != null) {
-            unconfirmed.put(round, swept.givenUp());
+        leftOut.addAll(pointSearch.leftOut());
+        pointSearch.millis().forEach((stage, time) -> millis.merge(stage, time, Long::sum));
+        if (searched.givenUp() != null) {
+            unconfirmed.put(round, searched.givenUp());
         }
-        outlasted.addAll(swept.outlasted());
+        outlasted.addAll(searched.outlasted());
     }
 
     private CrashPointState state(Trial trial, TrapSearch search) {
@@ -87,7 +87,7 @@ final class CrashPointCoverage {
         if (trial.fault() != null && search.isUnresolved()) {
             return CrashPointState.SUSPECT;
         }
-        boolean refused = search.sweep.record().ending() == CrashTrialsRecord.Ending.REFUSAL;
+        boolean refused = search.pointSearch.record().ending() == CrashTrialsRecord.Ending.REFUSAL;
         return switch (trial.outcome()) {
             case RECOVERED ->
                 !isTrusted(search)
@@ -113,7 +113,7 @@ final class CrashPointCoverage {
 
     private Map<Pair, CrashPointState> tried() {
         Map<Pair, CrashPointState> tried = new HashMap<>();
-        sweeps.forEach(search -> search.sweep
+        pointSearches.forEach(search -> search.pointSearch
                 .record()
                 .trials()
                 .forEach(trial -> tried.merge(trial.pair(), state(trial, search), CrashPointState::first)));
@@ -123,7 +123,7 @@ final class CrashPointCoverage {
     private Map<Pair, CrashPointState> states() {
         Map<Pair, CrashPointState> all = tried();
         censuses.values().stream()
-                .flatMap(sweep -> sweep.pairs().stream())
+                .flatMap(pointSearch -> pointSearch.pairs().stream())
                 .forEach(pair -> all.putIfAbsent(
                         pair,
                         continuation.passed().contains(pair) ? CrashPointState.EARLIER : CrashPointState.UNTRIED));
@@ -156,7 +156,7 @@ final class CrashPointCoverage {
             String call, String file, String provocation, Map<String, CrashPointState> cells, Set<String> withoutData) {
         Map<String, Integer> rounds = new TreeMap<>();
         for (String effect : cells.keySet()) {
-            sweeps.stream()
+            pointSearches.stream()
                     .filter(search -> search.blames(new Pair(effect, call, file, provocation)))
                     .forEach(search -> rounds.putIfAbsent(
                             effect, search.confirmation().orElseThrow().number()));
@@ -165,7 +165,7 @@ final class CrashPointCoverage {
     }
 
     private Stream<CrashTrialsRecord.Point> seen() {
-        return censuses.values().stream().flatMap(sweep -> sweep.points().stream());
+        return censuses.values().stream().flatMap(pointSearch -> pointSearch.points().stream());
     }
 
     private static List<String> names(Stream<Row> rows) {
@@ -177,7 +177,7 @@ final class CrashPointCoverage {
 
     /** The search that this round has begun, or belongs to. */
     Optional<TrapSearch> searchOf(RoundResult round) {
-        return sweeps.stream()
+        return pointSearches.stream()
                 .filter(search -> search.origin.number() <= round.number()
                         && round.number() <= search.origin.number() + search.rounds())
                 .findFirst();
@@ -236,8 +236,8 @@ final class CrashPointCoverage {
     }
 
     private String neverReached() {
-        List<Trial> trials = sweeps.stream()
-                .flatMap(search -> search.sweep.record().trials().stream())
+        List<Trial> trials = pointSearches.stream()
+                .flatMap(search -> search.pointSearch.record().trials().stream())
                 .filter(trial -> trial.fault() != null)
                 .toList();
         List<String> unseen = FileCall.CALLS.stream()

@@ -111,7 +111,8 @@ final class CrashPointRounds {
             // If no trial has failed, the search ended in its final restart or reads.
             return Optional.of(new Plan(
                     checks.element(),
-                    RoundTrials.failed(search.orElseThrow().sweep.record()).isEmpty()
+                    RoundTrials.failed(search.orElseThrow().pointSearch.record())
+                                    .isEmpty()
                             ? withFinalRestart(settings)
                             : settings,
                     Earlier.NOTHING));
@@ -164,36 +165,39 @@ final class CrashPointRounds {
 
     /** @param isNew whether the round shows a symptom that the user has not listed */
     void learn(RoundResult result, boolean isNew) {
-        Optional<RoundTrials> swept = result.observed().sweep();
-        Optional<CrashTrialsRecord> sweep = swept.map(RoundTrials::record);
+        Optional<RoundTrials> searched = result.observed().pointSearch();
+        Optional<CrashTrialsRecord> pointSearch = searched.map(RoundTrials::record);
         symptoms.addAll(result.symptoms());
         // After a confirmed failure the hunt cannot pass, so untried pairs matter more than the other workloads.
         if (!mustConfirm() || (!isNew && !result.suspicious())) {
             time = time.minus(REPLACE_TIME)
-                    .minusMillis(sweep.stream()
+                    .minusMillis(pointSearch.stream()
                             .flatMap(one -> one.millis().values().stream())
                             .mapToLong(Long::longValue)
                             .sum());
         }
         if (mustConfirm()) {
             TrapSearch running = search.orElseThrow();
-            swept.ifPresent(repeated -> running.learn(result, repeated));
-            if (swept.isEmpty() || running.next().isEmpty()) {
+            searched.ifPresent(repeated -> running.learn(result, repeated));
+            if (searched.isEmpty() || running.next().isEmpty()) {
                 conclude(running);
             }
             return;
         }
-        boolean sprang = sweep.stream().flatMap(one -> one.trials().stream()).anyMatch(trial -> trial.fault() != null);
+        boolean sprang =
+                pointSearch.stream().flatMap(one -> one.trials().stream()).anyMatch(trial -> trial.fault() != null);
         fruitless = sprang ? 0 : fruitless + 1;
-        sweep.ifPresent(one -> {
+        pointSearch.ifPresent(one -> {
             points = one.points();
             trials.addAll(one.trials());
         });
-        search = swept.map(one -> new TrapSearch(result, one))
+        search = searched.map(one -> new TrapSearch(result, one))
                 .filter(one -> !one.next().isEmpty());
         if (!mustConfirm()
                 && (fruitless >= FRUITLESS_MAX
-                        || sweep.filter(one -> one.ending() == Ending.COMPLETE).isPresent())) {
+                        || pointSearch
+                                .filter(one -> one.ending() == Ending.COMPLETE)
+                                .isPresent())) {
             nextCheck();
         }
     }
@@ -203,14 +207,14 @@ final class CrashPointRounds {
         search = Optional.empty();
         // The node might have started after all, so the pair is tried again with the whole recovery time.
         boolean gaveUp = !patient
-                && ended.sweep.givenUp() != null
+                && ended.pointSearch.givenUp() != null
                 && !ended.origin.violated()
                 && ended.confirmation().isEmpty();
         patient |= gaveUp;
         if (gaveUp || ended.confirmation().isPresent()) {
-            trials.removeAll(RoundTrials.failed(ended.sweep.record()));
+            trials.removeAll(RoundTrials.failed(ended.pointSearch.record()));
         }
-        ended.sweep.record().trials().stream()
+        ended.pointSearch.record().trials().stream()
                 .filter(one -> ended.blames(one.pair()))
                 .forEach(one -> trials.add(new Trial(
                         one.pair(),

@@ -75,13 +75,13 @@ public final class Findings {
                                 .allMatch(best -> best.traps().isEmpty() && BETTER.compare(found, best) < 0));
     }
 
-    /** @param latestSweep its round; a repetition of its trials replaces it, and the repetitions with more traps */
-    void add(Violation found, int latestSweep) {
+    /** @param latestSearch its round; a repetition of its trials replaces it, and the repetitions with more traps */
+    void add(Violation found, int latestSearch) {
         for (String symptom : found.round().symptoms()) {
             if (improves(symptom, found)) {
                 List<Violation> all = candidates.computeIfAbsent(symptom, any -> new ArrayList<>());
                 all.removeIf(
-                        earlier -> earlier.traps().isEmpty() || earlier.round().number() >= latestSweep);
+                        earlier -> earlier.traps().isEmpty() || earlier.round().number() >= latestSearch);
                 all.add(found);
             }
         }

@@ -71,12 +71,12 @@ public final class Hunt {
     private int keptInconclusive;
     private int keptSuspicious;
     private boolean stopped;
-    private BiConsumer<String, String> sweepProgress = (step, line) -> {};
+    private BiConsumer<String, String> searchProgress = (step, line) -> {};
     private boolean found;
-    private @Nullable RoundResult stoppedSweep;
+    private @Nullable RoundResult stoppedSearch;
     private boolean hasNew;
-    private boolean sweeping;
-    private int latestSweep;
+    private boolean searching;
+    private int latestSearch;
 
     /**
      * When a hunt ends, and how its rounds share the machine.
@@ -128,12 +128,12 @@ public final class Hunt {
 
     /** Makes the pairs of crash point and effect that earlier hunts have covered come last. Call it before {@link #run}. */
     public void continueAfter(Set<CrashTrialsRecord.Pair> covered) {
-        planner.sweeps.continueAfter(covered);
+        planner.pointSearches.continueAfter(covered);
     }
 
     /** Sets the receiver of the step and the progress of long rounds. Call it before {@link #run}. */
-    public void onSweepProgress(BiConsumer<String, String> lines) {
-        sweepProgress = lines;
+    public void onSearchProgress(BiConsumer<String, String> lines) {
+        searchProgress = lines;
     }
 
     /** Hunts, and adds the violations to the findings. */
@@ -161,8 +161,8 @@ public final class Hunt {
     }
 
     /** The round whose crash-point search was stopped early. The listener does not receive it, but each of its trials has had its own reads. */
-    public synchronized Optional<RoundResult> stoppedSweep() {
-        return Optional.ofNullable(stoppedSweep);
+    public synchronized Optional<RoundResult> stoppedSearch() {
+        return Optional.ofNullable(stoppedSearch);
     }
 
     /** The real time for which clients have run so far. */
@@ -177,7 +177,7 @@ public final class Hunt {
 
     private synchronized boolean mayPlan() throws InterruptedException {
         int window = limits.realTime() ? WINDOW_REAL : Math.min(WINDOW_VIRTUAL, 1 + planned / 3);
-        while (!stopped && (sweeping || learned <= planned - window)) {
+        while (!stopped && (searching || learned <= planned - window)) {
             if (unlearned.isEmpty()) {
                 wait();
             } else {
@@ -186,7 +186,7 @@ public final class Hunt {
             }
         }
         boolean inTime = planned == 0 || timeLeft().compareTo(Duration.ZERO) > 0;
-        return !stopped && (planner.sweeps.mustConfirm() || (planned < limits.rounds() && inTime));
+        return !stopped && (planner.pointSearches.mustConfirm() || (planned < limits.rounds() && inTime));
     }
 
     private synchronized Duration timeLeft() {
@@ -195,8 +195,8 @@ public final class Hunt {
 
     private synchronized Test register(Round round) {
         planned++;
-        sweeping = round.style().hasOwnBudget();
-        if (limits.realTime() && !sweeping) {
+        searching = round.style().hasOwnBudget();
+        if (limits.realTime() && !searching) {
             long load = round.test().shape().timeLimit().toNanos();
             loadEndsAt = Math.max(clock.nanos(), loadEndsAt) + load;
         }
@@ -228,7 +228,7 @@ public final class Hunt {
                         && (!result.isConclusive() || result.leftNodeDown())
                         && (result.suspicious()
                                                 || result.observed()
-                                                        .sweep()
+                                                        .pointSearch()
                                                         .map(RoundTrials::givenUp)
                                                         .isPresent()
                                         ? keptSuspicious++
@@ -248,29 +248,32 @@ public final class Hunt {
             RoundResult result = requireNonNull(next.result);
             if (!found && (!next.cutShort || result.violated())) {
                 if (next.round.style() == InjectionStyle.CRASH_POINTS) {
-                    planner.sweeps.learn(result, findings.isNew(result));
+                    planner.pointSearches.learn(result, findings.isNew(result));
                 }
-                sweeping &= !next.round.style().hasOwnBudget();
+                searching &= !next.round.style().hasOwnBudget();
                 report(result, next.round);
-            } else if (!result.violated() && result.observed().sweep().isPresent()) {
-                stoppedSweep = result;
+            } else if (!result.violated() && result.observed().pointSearch().isPresent()) {
+                stoppedSearch = result;
             }
         }
         notifyAll();
     }
 
     private void report(RoundResult result, Round round) {
-        if (result.observed().sweep().filter(sweep -> !sweep.isConfirmation()).isPresent()) {
-            latestSweep = result.number();
+        if (result.observed()
+                .pointSearch()
+                .filter(pointSearch -> !pointSearch.isConfirmation())
+                .isPresent()) {
+            latestSearch = result.number();
         }
         if (result.violated() && result.run() != null) {
-            findings.add(new Findings.Violation(result, round.test(), round.variables()), latestSweep);
+            findings.add(new Findings.Violation(result, round.test(), round.variables()), latestSearch);
         }
         listener.accept(result);
         unlearned.add(result);
         crashes += result.crashed() ? 1 : 0;
         hasNew |= findings.isNew(result);
-        if (hasNew && !limits.keepGoing() && !planner.sweeps.mustConfirm()) {
+        if (hasNew && !limits.keepGoing() && !planner.pointSearches.mustConfirm()) {
             found = true;
             stop();
         } else if (crashes == CRASHES_AT_START_MAX && crashes == result.number()) {
@@ -312,12 +315,12 @@ public final class Hunt {
         public TestExecutor executor(Test test, Provider provider, RunFolder folder, Clock time) {
             Entry entry = entry(test);
             int number = entry.round.number();
-            Progress progress = limits.realTime() ? turns.progress(number, sweepProgress) : Progress.UNHEARD;
+            Progress progress = limits.realTime() ? turns.progress(number, searchProgress) : Progress.UNHEARD;
             TestExecutor executor = new TestExecutor(test, provider, folder, progress, time, false);
             if (limits.realTime()) {
                 executor.runner().beforeLoad(() -> turns.await(number));
             }
-            executor.runner().sweepAfter(entry.round.swept());
+            executor.runner().sweepAfter(entry.round.searched());
             attach(entry, executor.runner());
             return executor;
         }

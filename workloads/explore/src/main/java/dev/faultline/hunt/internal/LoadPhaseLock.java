@@ -35,12 +35,12 @@ final class LoadPhaseLock {
     }
 
     /** The receiver of a round's progress, which ends its turn at the time limit. */
-    Progress progress(int round, BiConsumer<String, String> ofSweep) {
+    Progress progress(int round, BiConsumer<String, String> ofSearch) {
         return new Progress() {
             @Override
             public void step(String name, String detail, long millis) {
                 if (name.equals(CrashPointSearch.STEP) || name.equals(CrashImageDrill.STEP)) {
-                    ofSweep.accept(name, detail);
+                    ofSearch.accept(name, detail);
                 }
             }
 

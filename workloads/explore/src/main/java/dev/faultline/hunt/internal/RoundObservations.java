@@ -45,7 +45,7 @@ public record RoundObservations(
         Map<String, Long> lines,
         boolean createdFilesUndisturbed,
         Map<String, CheckCoverage> checks,
-        Optional<RoundTrials> sweep,
+        Optional<RoundTrials> pointSearch,
         Optional<CrashImagesRecord> images) {
     /** That of a round that crashed. */
     static final RoundObservations NOTHING = new RoundObservations(

@@ -49,7 +49,7 @@ final class RoundPlanner {
     static final Duration TYPICAL_ROUND = Duration.ofSeconds(35);
 
     /** On a cluster, quick crashes and a failover come before the crash-point searches, because they find the plainest bugs sooner. */
-    private static final int ROUNDS_BEFORE_SWEEP = 2;
+    private static final int ROUNDS_BEFORE_SEARCH = 2;
 
     private static final int SEEDS = 10_000_000;
 
@@ -68,9 +68,9 @@ final class RoundPlanner {
     private final Map<String, GuidedSearch> searches = new HashMap<>();
     private final Set<String> used = new HashSet<>();
     final CrashImageRounds images;
-    final CrashPointRounds sweeps;
+    final CrashPointRounds pointSearches;
     private int planned;
-    private boolean swept;
+    private boolean searched;
 
     private record Pair(String workload, InjectionStyle style) {}
 
@@ -80,7 +80,7 @@ final class RoundPlanner {
      * @param number from 1
      * @param search the guided search that must see the run, if the round is one of its tests
      * @param variables those that the round sets for the Compose file
-     * @param swept what its crash-point search starts from
+     * @param searched what its crash-point search starts from
      */
     record Round(
             int number,
@@ -88,7 +88,7 @@ final class RoundPlanner {
             Test test,
             RunWatch search,
             Map<String, String> variables,
-            CrashTrialsRecord.Earlier swept) {
+            CrashTrialsRecord.Earlier searched) {
         Round(int number, InjectionStyle style, Test test, RunWatch search, Map<String, String> variables) {
             this(number, style, test, search, variables, CrashTrialsRecord.Earlier.NOTHING);
         }
@@ -113,7 +113,7 @@ final class RoundPlanner {
                 .sorted(Comparator.comparingInt(check -> isMain(check) ? MAIN.indexOf(check.name()) : MAIN.size()))
                 .toList();
         this.images = new CrashImageRounds(scope, budget);
-        this.sweeps = new CrashPointRounds(
+        this.pointSearches = new CrashPointRounds(
                 scope,
                 checks.stream()
                         .filter(check -> DURABLE.contains(check.name()))
@@ -136,11 +136,13 @@ final class RoundPlanner {
     /** @param left what remains of the budget */
     Round next(Duration left) {
         planned++;
-        boolean maySweep = scope.nodeCounts().get(0) == 1 || planned > ROUNDS_BEFORE_SWEEP;
+        boolean maySearch = scope.nodeCounts().get(0) == 1 || planned > ROUNDS_BEFORE_SEARCH;
         return images.next(tests.common(), left)
                 .map(plan -> ofStorage(InjectionStyle.CRASH_IMAGES, plan))
-                .or(() -> maySweep
-                        ? sweeps.next(tests.common(), left).map(plan -> ofStorage(InjectionStyle.CRASH_POINTS, plan))
+                .or(() -> maySearch
+                        ? pointSearches
+                                .next(tests.common(), left)
+                                .map(plan -> ofStorage(InjectionStyle.CRASH_POINTS, plan))
                         : Optional.empty())
                 .orElseGet(() -> ordinary(left));
     }
@@ -148,7 +150,7 @@ final class RoundPlanner {
     /** All crash-point searches have the same variables, so that the points of one census apply to the others. */
     private Round ofStorage(InjectionStyle style, CrashPointRounds.Plan plan) {
         used.add(plan.check().name());
-        swept = true;
+        searched = true;
         Map<String, String> variables =
                 variables(InjectionStyle.CRASH_POINTS, seed.fork("sweeps").dice());
         Seed own = new Seed(seed.fork("round").fork(planned).dice().below(SEEDS));
@@ -162,7 +164,7 @@ final class RoundPlanner {
         // Each workload needs a round, and the crash-point searches leave little time for those.
         boolean pressed = scope.reach().realTime()
                 && !unused.isEmpty()
-                && (swept || left.compareTo(TYPICAL_ROUND.multipliedBy(unused.size() + 1L)) < 0);
+                && (searched || left.compareTo(TYPICAL_ROUND.multipliedBy(unused.size() + 1L)) < 0);
         Check check = Collections.min(
                 pressed ? unused : checks,
                 Comparator.comparingDouble(one -> workloadTurns.getOrDefault(one.name(), 0.0) + stride(one) / 2));

@@ -126,7 +126,7 @@ public record RoundResult(
                 proved(faults.faults(), scope),
                 unknown && !faults.faults().isEmpty() && ok < outcome.operations() / 2,
                 checked && round.awaitsFailover() && missedFailover(faults, folder, test),
-                (unknown || !symptoms.isEmpty()) && ok > 0 && isSuspicious(faults, verdict, observed.sweep()),
+                (unknown || !symptoms.isEmpty()) && ok > 0 && isSuspicious(faults, verdict, observed.pointSearch()),
                 outcome.command(),
                 null,
                 symptoms,
@@ -220,12 +220,13 @@ public record RoundResult(
                                 lacksFinalReads(found) || found.details().containsKey(VerdictResults.OUTAGE));
     }
 
-    static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict, Optional<RoundTrials> sweep) {
-        if (sweep.filter(RoundTrials::leftNodeDown).isPresent()) {
-            return sweep.orElseThrow().hadOtherCrash(faults);
+    static boolean isSuspicious(FaultsRecord faults, VerdictRecord verdict, Optional<RoundTrials> pointSearch) {
+        if (pointSearch.filter(RoundTrials::leftNodeDown).isPresent()) {
+            return pointSearch.orElseThrow().hadOtherCrash(faults);
         }
         boolean unknown = verdict.kind() == VerdictKind.UNKNOWN;
-        boolean harmed = sweep.map(RoundTrials::record)
+        boolean harmed = pointSearch
+                .map(RoundTrials::record)
                 .filter(record -> switch (record.ending()) {
                     // The user may have listed the fatal lines as known, and they must not hide the damage.
                     case DAMAGE -> unknown || Symptoms.areOnlyLogLines(Symptoms.of(verdict));
@@ -257,12 +258,14 @@ public record RoundResult(
 
     /** Whether the round's crash-point search ended with a node down, which by itself says nothing against the system. */
     boolean leftNodeDown() {
-        return !suspicious && observed.sweep().filter(RoundTrials::leftNodeDown).isPresent();
+        return !suspicious
+                && observed.pointSearch().filter(RoundTrials::leftNodeDown).isPresent();
     }
 
     boolean isConclusive() {
         if (leftNodeDown()) {
-            return observed.sweep().orElseThrow().record().trials().stream().anyMatch(RoundTrials::passed);
+            return observed.pointSearch().orElseThrow().record().trials().stream()
+                    .anyMatch(RoundTrials::passed);
         }
         return ok > 0 && (kind() == VerdictKind.VALID || (violated() && !undecided));
     }

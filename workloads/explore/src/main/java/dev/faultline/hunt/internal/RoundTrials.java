@@ -29,9 +29,9 @@ public record RoundTrials(
         boolean doubted =
                 verdict.causes().stream().anyMatch(cause -> cause.code().equals(FailedStartRule.GIVEN_UP));
         return CrashTrialsRecord.read(folder)
-                .map(sweep -> new RoundTrials(
-                        sweep,
-                        starts.givenUp() && (doubted || sweep.ending() == Ending.DAMAGE)
+                .map(pointSearch -> new RoundTrials(
+                        pointSearch,
+                        starts.givenUp() && (doubted || pointSearch.ending() == Ending.DAMAGE)
                                 ? starts.nodes().stream()
                                         .findFirst()
                                         .flatMap(FailedStarts.Failure::error)
@@ -49,8 +49,8 @@ public record RoundTrials(
         return trial.counts() && trial.outcome() == Outcome.RECOVERED;
     }
 
-    static List<Trial> failed(CrashTrialsRecord sweep) {
-        return sweep.trials().stream()
+    static List<Trial> failed(CrashTrialsRecord pointSearch) {
+        return pointSearch.trials().stream()
                 .filter(trial -> trial.outcome() == Outcome.FAILED)
                 .toList();
     }

@@ -20,7 +20,7 @@ final class TrapSearch {
     private static final int ROUNDS_MAX = 10;
 
     final RoundResult origin;
-    final RoundTrials sweep;
+    final RoundTrials pointSearch;
 
     private final List<List<List<String>>> candidates = new ArrayList<>();
     private final List<List<List<String>>> passed = new ArrayList<>();
@@ -30,12 +30,12 @@ final class TrapSearch {
     private int rounds;
 
     /** The search after a crash-point search that has not failed is over at once. */
-    TrapSearch(RoundResult origin, RoundTrials sweep) {
+    TrapSearch(RoundResult origin, RoundTrials pointSearch) {
         this.origin = origin;
-        this.sweep = sweep;
-        List<List<String>> last = trials(sweep.record().suspects());
-        Ending ending = sweep.record().ending();
-        hasFailed = !last.isEmpty() && (origin.violated() || sweep.givenUp() != null || ending == Ending.DAMAGE);
+        this.pointSearch = pointSearch;
+        List<List<String>> last = trials(pointSearch.record().suspects());
+        Ending ending = pointSearch.record().ending();
+        hasFailed = !last.isEmpty() && (origin.violated() || pointSearch.givenUp() != null || ending == Ending.DAMAGE);
         if (hasFailed) {
             widen(last);
         } else if (ending == Ending.REFUSAL && !last.isEmpty()) {
@@ -48,7 +48,7 @@ final class TrapSearch {
 
     private void widen(List<List<String>> last) {
         candidates.add(last);
-        List<List<String>> earlier = trials(sweep.earlierTraps());
+        List<List<String>> earlier = trials(pointSearch.earlierTraps());
         List<List<String>> wider = new ArrayList<>(last);
         for (int added = 1; added <= earlier.size(); added++) {
             List<String> trial = earlier.get(earlier.size() - added);
@@ -87,7 +87,7 @@ final class TrapSearch {
             shorten(trials(repeated.record().suspects()));
         } else if (failing.isEmpty()
                 && !origin.violated()
-                && repeated.outlasted().stream().anyMatch(error -> error.equals(sweep.givenUp()))) {
+                && repeated.outlasted().stream().anyMatch(error -> error.equals(pointSearch.givenUp()))) {
             hasFailed = false; // The crash-point search gave up on a node that would have started.
             candidates.clear();
         } else {

@@ -44,7 +44,7 @@ class CrashPointCoverageTest {
     }
 
     /** A sweep whose census has found the files a to d. */
-    private static CrashTrialsRecord sweep(Ending ending, Trial... trials) {
+    private static CrashTrialsRecord pointSearch(Ending ending, Trial... trials) {
         List<Pair> pairs =
                 Stream.of("a", "b", "c", "d").map(CrashPointCoverageTest::pair).toList();
         return new CrashTrialsRecord(
@@ -52,15 +52,15 @@ class CrashPointCoverageTest {
     }
 
     private static RoundResult round(String verdict, Ending ending, Trial... trials) {
-        return round(verdict, new RoundTrials(sweep(ending, trials), null, List.of()));
+        return round(verdict, new RoundTrials(pointSearch(ending, trials), null, List.of()));
     }
 
-    private static RoundResult round(String verdict, RoundTrials swept) {
-        return round(verdict, swept, verdict.equals("invalid") ? List.of("restart: locked") : List.of());
+    private static RoundResult round(String verdict, RoundTrials searched) {
+        return round(verdict, searched, verdict.equals("invalid") ? List.of("restart: locked") : List.of());
     }
 
-    private static RoundResult round(String verdict, RoundTrials swept, List<String> symptoms) {
-        return Hunts.swept(1, verdict, swept, symptoms, false);
+    private static RoundResult round(String verdict, RoundTrials searched, List<String> symptoms) {
+        return Hunts.searched(1, verdict, searched, symptoms, false);
     }
 
     private static List<String> suspects(Trial... trials) {
@@ -126,14 +126,14 @@ class CrashPointCoverageTest {
 
     @Test
     void a_known_fatal_line_marks_its_own_pair_but_does_not_explain_a_loss() {
-        RoundTrials swept = new RoundTrials(
-                sweep(Ending.LIMIT, trial("a", Outcome.KNOWN_FATAL_LOG, 12, true), passed("b")), null, List.of());
+        RoundTrials searched = new RoundTrials(
+                pointSearch(Ending.LIMIT, trial("a", Outcome.KNOWN_FATAL_LOG, 12, true), passed("b")), null, List.of());
 
-        assertThat(hunt(round("invalid", swept, List.of("logs: panic")))
+        assertThat(hunt(round("invalid", searched, List.of("logs: panic")))
                         .crashPoints()
                         .states())
                 .startsWith(CrashPointState.VIOLATION, CrashPointState.PASSED);
-        assertThat(hunt(round("invalid", swept, List.of("logs: panic", "set: lost")))
+        assertThat(hunt(round("invalid", searched, List.of("logs: panic", "set: lost")))
                         .crashPoints()
                         .states())
                 .startsWith(CrashPointState.VIOLATION, CrashPointState.INCONCLUSIVE);
@@ -141,12 +141,12 @@ class CrashPointCoverageTest {
 
     @Test
     void unreadable_data_marks_its_pair_and_the_hunt_names_the_round_that_repeats_it() {
-        CrashTrialsRecord first = sweep(Ending.DAMAGE, passed("a"), failed("b"), failed("c"));
+        CrashTrialsRecord first = pointSearch(Ending.DAMAGE, passed("a"), failed("b"), failed("c"));
         RoundTrials again = repetition(Ending.DAMAGE, failed("b"));
         HuntRecord hunt = hunt(
-                Hunts.swept(1, "unknown", new RoundTrials(first, null, List.of()), List.of(), true),
-                Hunts.swept(2, "unknown", again, List.of(), true),
-                Hunts.swept(3, "unknown", again, List.of(), true));
+                Hunts.searched(1, "unknown", new RoundTrials(first, null, List.of()), List.of(), true),
+                Hunts.searched(2, "unknown", again, List.of(), true),
+                Hunts.searched(3, "unknown", again, List.of(), true));
 
         assertThat(hunt.crashPoints().states())
                 .startsWith(CrashPointState.PASSED, CrashPointState.DAMAGE, CrashPointState.UNTRIED);
@@ -184,7 +184,7 @@ class CrashPointCoverageTest {
 
     @Test
     void a_refusal_excuses_neither_an_earlier_exit_nor_that_of_another_node() {
-        RoundTrials swept = new RoundTrials(sweep(Ending.REFUSAL, passed("a"), failed("b")), null, List.of());
+        RoundTrials searched = new RoundTrials(pointSearch(Ending.REFUSAL, passed("a"), failed("b")), null, List.of());
 
         assertThat(Stream.of(
                                 "n1 had exited after F4",
@@ -193,14 +193,14 @@ class CrashPointCoverageTest {
                                 "n2 had exited after F4")
                         .map(exit -> new FaultsRecord(
                                 List.of(), null, List.of("db on " + exit + ", and no fault had killed it")))
-                        .map(swept::hadOtherCrash))
+                        .map(searched::hadOtherCrash))
                 .containsExactly(false, false, true, true);
     }
 
     @Test
     void a_start_that_was_given_up_must_be_confirmed_or_shown_to_be_harmless() {
-        RoundResult givenUp =
-                round("unknown", new RoundTrials(sweep(Ending.DAMAGE, passed("a"), failed("b")), "locked", List.of()));
+        RoundResult givenUp = round(
+                "unknown", new RoundTrials(pointSearch(Ending.DAMAGE, passed("a"), failed("b")), "locked", List.of()));
         CrashTrialsRecord again = repetition(Ending.COMPLETE, passed("b")).record();
 
         assertThat(hunt(givenUp).verdict()).isEqualTo("unknown");
@@ -252,14 +252,14 @@ class CrashPointCoverageTest {
 
     @Test
     void damage_that_shows_one_trial_later_marks_no_pair_until_its_own_trap_is_confirmed() {
-        RoundResult sweep = round("invalid", Ending.LOSS, passed("a"), passed("b"), failed("c"));
+        RoundResult pointSearch = round("invalid", Ending.LOSS, passed("a"), passed("b"), failed("c"));
         RoundResult last = round("valid", repetition(Ending.COMPLETE, passed("c")));
         RoundResult both = round("invalid", repetition(Ending.LOSS, passed("b"), failed("c")));
         RoundResult earlier = round("invalid", repetition(Ending.LOSS, passed("b"), failed("b")));
 
-        assertThat(hunt(sweep, last, both).crashPoints().states())
+        assertThat(hunt(pointSearch, last, both).crashPoints().states())
                 .startsWith(CrashPointState.SUSPECT, CrashPointState.SUSPECT, CrashPointState.SUSPECT);
-        assertThat(hunt(sweep, last, both, earlier).crashPoints().states())
+        assertThat(hunt(pointSearch, last, both, earlier).crashPoints().states())
                 .startsWith(CrashPointState.PASSED, CrashPointState.VIOLATION, CrashPointState.UNTRIED);
     }
 
@@ -269,7 +269,7 @@ class CrashPointCoverageTest {
                 new CrashTrialsRecord.Point("write", "a", "load", 9, true, List.of(), 1, null),
                 new CrashTrialsRecord.Point("write", "a", "restart", 9, true, List.of(), 1, null),
                 new CrashTrialsRecord.Point("create", "lock", "restart", 1, false, List.of(), 1, null));
-        CrashTrialsRecord sweep = new CrashTrialsRecord(
+        CrashTrialsRecord pointSearch = new CrashTrialsRecord(
                 points,
                 points.stream().map(point -> point.with("kill")).toList(),
                 List.of(passed("a")),
@@ -277,7 +277,7 @@ class CrashPointCoverageTest {
                 Map.of(),
                 Ending.LIMIT,
                 List.of());
-        HuntRecord hunt = hunt(round("valid", new RoundTrials(sweep, null, List.of())));
+        HuntRecord hunt = hunt(round("valid", new RoundTrials(pointSearch, null, List.of())));
 
         assertThat(hunt.crashPoints().states()).containsExactly(CrashPointState.PASSED);
         assertThat(hunt.notCovered())

@@ -44,11 +44,11 @@ class CrashPointRoundsTest {
     }
 
     private void ends(List<Trial> trials, List<String> suspects, Ending ending, String verdict, String... symptoms) {
-        CrashTrialsRecord sweep = new CrashTrialsRecord(
+        CrashTrialsRecord pointSearch = new CrashTrialsRecord(
                 List.of(), List.of(), trials, List.of(), Map.of("census", 20_000L), ending, suspects);
-        RoundTrials swept =
-                new RoundTrials(sweep, ending == Ending.DAMAGE && symptoms.length == 0 ? "error" : null, List.of());
-        rounds.learn(Hunts.swept(1, verdict, swept, List.of(symptoms), false), symptoms.length > 0);
+        RoundTrials searched = new RoundTrials(
+                pointSearch, ending == Ending.DAMAGE && symptoms.length == 0 ? "error" : null, List.of());
+        rounds.learn(Hunts.searched(1, verdict, searched, List.of(symptoms), false), symptoms.length > 0);
     }
 
     @Test

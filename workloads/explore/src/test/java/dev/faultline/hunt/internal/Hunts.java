@@ -143,9 +143,10 @@ final class Hunts {
                         Optional.of(images)));
     }
 
-    static RoundResult swept(int number, String verdict, RoundTrials swept, List<String> symptoms, boolean suspicious) {
+    static RoundResult searched(
+            int number, String verdict, RoundTrials searched, List<String> symptoms, boolean suspicious) {
         RoundObservations seen = new RoundObservations(
-                Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.of(swept), Optional.empty());
+                Map.of(), Set.of(), List.of(), Map.of(), false, Map.of(), Optional.of(searched), Optional.empty());
         return new RoundResult(
                 number,
                 "register",

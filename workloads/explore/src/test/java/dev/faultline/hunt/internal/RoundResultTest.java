@@ -49,7 +49,7 @@ class RoundResultTest {
         assertThat(RoundResult.isSuspicious(down, verdict)).isTrue();
     }
 
-    private static Optional<RoundTrials> sweep(CrashTrialsRecord.Ending ending) {
+    private static Optional<RoundTrials> pointSearch(CrashTrialsRecord.Ending ending) {
         var record = new CrashTrialsRecord(List.of(), List.of(), List.of(), List.of(), Map.of(), ending, List.of());
         return Optional.of(new RoundTrials(record, null, List.of()));
     }
@@ -59,9 +59,9 @@ class RoundResultTest {
         var faults = new FaultsRecord(List.of(), RECOVERED, List.of());
         var verdict = verdict("invalid", new VerdictRecord.Found("logs", "invalid", "panic", Map.of()));
 
-        assertThat(RoundResult.isSuspicious(faults, verdict, sweep(CrashTrialsRecord.Ending.DAMAGE)))
+        assertThat(RoundResult.isSuspicious(faults, verdict, pointSearch(CrashTrialsRecord.Ending.DAMAGE)))
                 .isTrue();
-        assertThat(RoundResult.isSuspicious(faults, verdict, sweep(CrashTrialsRecord.Ending.LIMIT)))
+        assertThat(RoundResult.isSuspicious(faults, verdict, pointSearch(CrashTrialsRecord.Ending.LIMIT)))
                 .isFalse();
     }
 

@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CrashPointSearch {
     /** The name of the steps that report its progress. */
-    public static final String STEP = "sweeping";
+    public static final String STEP = "searching";
 
     private static final long REPORTS_APART_NANOS = Duration.ofMinutes(1).toNanos();
     private static final Logger LOG = LoggerFactory.getLogger(CrashPointSearch.class);
@@ -130,33 +130,35 @@ public final class CrashPointSearch {
     }
 
     /** Notices a successful final operation, which is the only read of a workload that cannot read back after each trial. */
-    private record ObservedGenerator(Generator run, CrashPointSearch sweep) implements Generator {
+    private record ObservedGenerator(Generator run, CrashPointSearch search) implements Generator {
         @Override
         public Next next(Context context) {
-            return sweep.unreadable ? Next.DONE : run.next(context).within(rest -> new ObservedGenerator(rest, sweep));
+            return search.unreadable
+                    ? Next.DONE
+                    : run.next(context).within(rest -> new ObservedGenerator(rest, search));
         }
 
         @Override
         public Generator completed(Context context, Invocation invocation, Completion completion) {
             if (invocation.thread() == Context.FAULTS && invocation.function().equals("recover")) {
                 // The earlier trials were read back, and a node that is down answers no reads.
-                FaultsRecord.Recovery recovery = sweep.faults.record().recovery();
-                sweep.unreadable = sweep.test.workload() instanceof ReadsBack
-                        && (sweep.ending == Ending.DAMAGE || sweep.ending == Ending.REFUSAL)
+                FaultsRecord.Recovery recovery = search.faults.record().recovery();
+                search.unreadable = search.test.workload() instanceof ReadsBack
+                        && (search.ending == Ending.DAMAGE || search.ending == Ending.REFUSAL)
                         && recovery != null
                         && recovery.recoveredAt() == null;
             }
-            sweep.finallyRead |= sweep.load.isIdle()
+            search.finallyRead |= search.load.isIdle()
                     && invocation.thread() != Context.FAULTS
                     && completion.outcome() == Completion.Outcome.OK;
-            return new ObservedGenerator(run.completed(context, invocation, completion), sweep);
+            return new ObservedGenerator(run.completed(context, invocation, completion), search);
         }
     }
 
     private void run() {
         try {
             steps.timed("writing", this::warmUp);
-            Ending reached = named.isEmpty() ? sweep() : repeat();
+            Ending reached = named.isEmpty() ? search() : repeat();
             // Damage that only the final restart exposes is most likely that of the last trial.
             namingSuspects(this::finish);
             ending = reached;
@@ -191,7 +193,7 @@ public final class CrashPointSearch {
         return field.clock().nanos() < deadline && load.valuesRead() < VALUES_READ_MAX && !load.isExhausted();
     }
 
-    private Ending sweep() {
+    private Ending search() {
         PointDiscovery taker =
                 new PointDiscovery(test, field, calls, census, trials.provocations, deadline, leftOut::add);
         steps.timed("census", () -> taker.take(earlier.points(), trials.mayKill));

@@ -105,7 +105,7 @@ public final class LoadStage {
         FaultProcess faults = new FaultProcess(
                 field, watch, this::quorum, test.plan(), test.recoveryTime(), run.folder, scheduler.origin(), pacing);
         connect(faults, scheduler.origin());
-        LoadTiming end = new LoadTiming(test, cluster, faults, run.progress, driver != null || pacing.sweeps());
+        LoadTiming end = new LoadTiming(test, cluster, faults, run.progress, driver != null || pacing.searchesPoints());
         List<Node> pinned = routing == Routing.PINNED ? nodes : List.of();
         UncheckedCloseable closing = () -> participants.forEach(Participant::closeLoad);
         try (checks;
@@ -133,8 +133,8 @@ public final class LoadStage {
             tick(scheduler, interpreter, recorder, faults, end, false);
             recorder.countAsDeclined(test.workload().answers());
             recorder.recordDueTimes(load::takeDue);
-            if (pacing.sweeps()) {
-                sweep(interpreter, faults, pacing);
+            if (pacing.searchesPoints()) {
+                search(interpreter, faults, pacing);
             } else if (driver == null) {
                 interpreter.run(end.run(load));
             } else {
@@ -175,15 +175,15 @@ public final class LoadStage {
         session.perform(Phases.ending(test));
     }
 
-    private void sweep(Interpreter interpreter, FaultProcess faults, FaultPacing pacing) throws InterruptedException {
-        CrashPointSearch sweep = new CrashPointSearch(
-                test, field, faults.control(), pacing, run.fileCalls(cluster), run.swept, run.progress);
+    private void search(Interpreter interpreter, FaultProcess faults, FaultPacing pacing) throws InterruptedException {
+        CrashPointSearch search = new CrashPointSearch(
+                test, field, faults.control(), pacing, run.fileCalls(cluster), run.earlierSearches, run.progress);
         try {
-            interpreter.run(sweep.start(load -> Phases.after(load, test, sweep::sent)));
+            interpreter.run(search.start(load -> Phases.after(load, test, search::sent)));
         } finally {
-            sweep.stop();
+            search.stop();
         }
-        sweep.store(run.folder);
+        search.store(run.folder);
     }
 
     private void store(Origin origin) {

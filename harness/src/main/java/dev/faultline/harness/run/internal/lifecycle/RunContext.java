@@ -48,7 +48,7 @@ public final class RunContext {
     volatile LongUnaryOperator delay = now -> 0;
 
     /** What a crash-point search knows from earlier ones. */
-    public CrashTrialsRecord.Earlier swept = CrashTrialsRecord.Earlier.NOTHING;
+    public CrashTrialsRecord.Earlier earlierSearches = CrashTrialsRecord.Earlier.NOTHING;
 
     private @Nullable FileCallCollector fileCalls;
     private volatile boolean stopped;

@@ -82,13 +82,13 @@ public final class FaultPlanner {
             throw new IllegalArgumentException("--overlap: applies only to the faults that --faults names");
         }
         selection.requireUse(Faults.names(drawn));
-        boolean sweeps = ProvokedTrap.areIn(settings.get(Setting.TRAP));
-        if (!sweeps) {
+        boolean searchesPoints = ProvokedTrap.areIn(settings.get(Setting.TRAP));
+        if (!searchesPoints) {
             requireTimeFor(shares, timeLimit);
         }
         FaultPlan plan =
                 FaultPlan.mixOf(shares, aims.plain(), settings.get(Setting.FAULT_INTERVAL), timeLimit, seed, overlap);
-        if (ExtendLoad.isOn(settings.get(Setting.OPTIONS)) || sweeps) {
+        if (ExtendLoad.isOn(settings.get(Setting.OPTIONS)) || searchesPoints) {
             plan = variants.withEach(plan, shares, aims.plain(), seed);
         }
         FaultPlan all = TimingOptions.addTo(variants.addTo(plan), selection, seed);

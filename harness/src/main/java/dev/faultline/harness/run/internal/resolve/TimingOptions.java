@@ -127,8 +127,8 @@ public final class TimingOptions {
             entries.add(trap);
         }
         requireTriggers(Setting.TRAP.name(), entries, selection);
-        if (pacing.sweeps()) {
-            TrapOptionParser.requireSweep(plan, selection);
+        if (pacing.searchesPoints()) {
+            TrapOptionParser.requireSearchable(plan, selection);
         }
         if (pacing.finalRestart()) {
             selection.requireKind(Setting.FINAL_RESTART.name(), "kill");

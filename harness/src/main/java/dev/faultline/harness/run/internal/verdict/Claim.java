@@ -31,7 +31,7 @@ enum Claim {
                 List.of(
                         Rule.required(DataRules::workloadIsValid),
                         DataRules::everyKindSucceeded,
-                        DataRules::sweepReadBack,
+                        DataRules::trialsReadBack,
                         CrashImageRule::check,
                         DataRules::repliesWereUnderstood,
                         DataRules::noValueIsCorrupt,

@@ -28,8 +28,8 @@ final class CrashRules {
     /** The incidents that are failures of the system. A crash-point search reports in this way that the system no longer served. */
     static List<RuleResult.Doubt> crashes(StoredRun run) {
         boolean damaged = CrashTrialsRecord.read(run.folder())
-                .filter(sweep -> sweep.ending() == CrashTrialsRecord.Ending.DAMAGE
-                        || sweep.ending() == CrashTrialsRecord.Ending.REFUSAL)
+                .filter(search -> search.ending() == CrashTrialsRecord.Ending.DAMAGE
+                        || search.ending() == CrashTrialsRecord.Ending.REFUSAL)
                 .isPresent();
         return damaged
                 ? run.faults().incidents().stream()

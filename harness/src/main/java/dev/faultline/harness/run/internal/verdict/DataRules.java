@@ -67,17 +67,17 @@ final class DataRules {
     }
 
     /** A crash can show a loss only if acknowledged data was at stake, and was read afterwards. */
-    static List<RuleResult> sweepReadBack(StoredRun run) {
-        Optional<CrashTrialsRecord> sweep = CrashTrialsRecord.read(run.folder());
-        if (sweep.isEmpty() || run.reliesOnChecks() || !run.behavior().requiresEvidence()) {
+    static List<RuleResult> trialsReadBack(StoredRun run) {
+        Optional<CrashTrialsRecord> search = CrashTrialsRecord.read(run.folder());
+        if (search.isEmpty() || run.reliesOnChecks() || !run.behavior().requiresEvidence()) {
             return List.of();
         }
         // A complete crash-point search reports an incident for traps that had to spring and did not.
-        if (sweep.get().ending() == CrashTrialsRecord.Ending.COMPLETE
-                && sweep.get().trials().stream().allMatch(trial -> trial.fault() == null)) {
+        if (search.get().ending() == CrashTrialsRecord.Ending.COMPLETE
+                && search.get().trials().stream().allMatch(trial -> trial.fault() == null)) {
             return List.of();
         }
-        long read = sweep.get().trials().stream()
+        long read = search.get().trials().stream()
                 .filter(trial -> trial.fault() != null && trial.acknowledged() > 0 && trial.read())
                 .count();
         return List.of(

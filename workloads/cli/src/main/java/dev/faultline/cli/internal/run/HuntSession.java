@@ -56,7 +56,7 @@ final class HuntSession {
     private static final int RETRIES_MAX = 3;
 
     /** A crash-point search that can blame no trial, as when its census fails, is run again as a whole if it took no longer than this. */
-    private static final int REPEATED_SWEEP_SECONDS_MAX = 180;
+    private static final int REPEATED_SEARCH_SECONDS_MAX = 180;
 
     private static final long NANOS_BETWEEN_WRITES = Duration.ofSeconds(5).toNanos();
 
@@ -106,7 +106,7 @@ final class HuntSession {
         this.hunt = new Hunt(scope, tests, seed, limits, findings, clock, this::roundEnded);
         this.continuation = continuation;
         hunt.continueAfter(continuation.passed());
-        hunt.onSweepProgress((step, line) -> console.line("  %-10s %s".formatted(step, line)));
+        hunt.onSearchProgress((step, line) -> console.line("  %-10s %s".formatted(step, line)));
         this.page = HuntPage.create(results, clock.wall());
     }
 
@@ -128,7 +128,7 @@ final class HuntSession {
             writtenAt = began;
             hunt.run(provider, results);
             seconds = elapsed();
-            hunt.stoppedSweep().ifPresent(coverage::addStopped);
+            hunt.stoppedSearch().ifPresent(coverage::addStopped);
             Map<Violation, List<String>> examples = findings.examples();
             List<Finding> found = new ArrayList<>();
             for (Map.Entry<Violation, List<String>> example : examples.entrySet()) {
@@ -180,8 +180,8 @@ final class HuntSession {
     private Finding investigate(Violation violation, List<String> symptoms, Provider provider, Duration shrinkTime)
             throws InterruptedException {
         Finding finding = coverage.finding(violation.round(), symptoms);
-        boolean swept = ProvokedTrap.areIn(violation.test().settings().get(Setting.TRAP));
-        if (finding.retries() > 0 || (swept && violation.round().seconds() > REPEATED_SWEEP_SECONDS_MAX)) {
+        boolean searched = ProvokedTrap.areIn(violation.test().settings().get(Setting.TRAP));
+        if (finding.retries() > 0 || (searched && violation.round().seconds() > REPEATED_SEARCH_SECONDS_MAX)) {
             return finding;
         }
         int retries = 0;
@@ -189,13 +189,13 @@ final class HuntSession {
         Shrunk shrunk = null;
         Predicate<VerdictRecord> same = verdict -> !Collections.disjoint(Symptoms.of(verdict), symptoms);
         try {
-            while (!recurred && retries < (swept ? 1 : RETRIES_MAX) && !GracefulShutdown.isEnding()) {
+            while (!recurred && retries < (searched ? 1 : RETRIES_MAX) && !GracefulShutdown.isEnding()) {
                 retries++;
                 console.line("");
                 console.line("running round " + violation.round().number() + " again, attempt " + retries);
                 recurred = same.test(again(violation.test(), provider));
             }
-            if (recurred && !swept && !shrinkTime.isZero() && !GracefulShutdown.isEnding()) {
+            if (recurred && !searched && !shrinkTime.isZero() && !GracefulShutdown.isEnding()) {
                 shrunk = shrink(violation, same, shrinkTime)
                         .filter(small -> same.test(Json.read(small.verdict(), VerdictRecord.class)))
                         .map(this::shrunk)
