@@ -67,6 +67,8 @@ class HuntScopeTest {
         assertThat(reach("disk").imageShapes()).containsExactly("lose", "torn", "reorder");
         assertThat(reach("disk").traps()).extracting(TrapEffect::word).containsExactly("kill", "eio", "full", "delay");
         assertThat(reach("disk:lose").imageShapes()).containsExactly("lose");
+        assertThat(reach("disk:torn").imageShapes()).containsExactly("lose", "torn");
+        assertThat(reach("disk:torn", "trap:first-start").traps()).containsExactly(TrapEffect.TORN);
         assertThat(reach("disk:lose", "trap:lose").traps()).containsExactly(TrapEffect.LOSE);
         assertThat(reach("kill", "disk:eio", "trap:torn").imageShapes()).isEmpty();
     }

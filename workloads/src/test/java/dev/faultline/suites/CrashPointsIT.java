@@ -182,6 +182,16 @@ class CrashPointsIT {
     }
 
     @Test
+    void a_hunt_sets_traps_if_the_server_does_not_start_on_any_crash_image() throws Exception {
+        Harness hunt = run(
+                0,
+                "hunt --faults=disk:lose --budget=4m --rounds=2 --recovery-time=10s --seed=1",
+                system("[ $$$$ = 1 ] || exit 1"));
+
+        assertThat(hunt.output()).contains("round 1 could check none", "trap:lose (");
+    }
+
+    @Test
     void with_disk_faults_a_hunt_finds_the_empty_file_in_a_crash_image() throws Exception {
         Harness hunt = run(1, "hunt --faults=disk --budget=3m --recovery-time=10s --seed=1", system(IN_PLACE));
 

@@ -37,7 +37,7 @@ public final class Coverage {
     private @Nullable RoundResult suspicious;
     private int missedFailovers;
 
-    /** The inconclusive rounds whose only trial left a node down. */
+    /** The inconclusive rounds whose only trial left a node down, or that ruled out crash images. */
     private int excused;
 
     public Coverage(HuntScope scope, ResumedHunt continuation) {
@@ -70,7 +70,7 @@ public final class Coverage {
         }
         seen.pointSearch().ifPresent(pointSearch -> pairs.add(result, pointSearch, false));
         images.add(result);
-        excused += result.leftNodeDown() && !result.isConclusive() ? 1 : 0;
+        excused += (result.leftNodeDown() || result.rulesOutImages()) && !result.isConclusive() ? 1 : 0;
         aged |= seen.createdFilesUndisturbed();
         agingFailed |= result.style().equals(InjectionStyle.AGED.word())
                 && !seen.points().isEmpty()
@@ -98,7 +98,7 @@ public final class Coverage {
                         scope.faults().stream()
                                 .filter(fault -> !fault.byDefault())
                                 .map(AllowedFault::word),
-                        scope.reach().traps().stream()
+                        scope.withoutImages().reach().traps().stream()
                                 .filter(effect -> effect != TrapEffect.KILL)
                                 .map(HuntScope.Reach::word))
                 .filter(round.faultsBehind(shown, scope)::contains)
@@ -162,7 +162,10 @@ public final class Coverage {
                 finding,
                 findings,
                 new LinkedHashMap<>(symptoms),
-                scope.reach().traps().isEmpty() || !scope.reach().realTime() ? null : pairs.points(),
+                scope.withoutImages().reach().traps().isEmpty()
+                                || !scope.reach().realTime()
+                        ? null
+                        : pairs.points(),
                 List.copyOf(listed),
                 loadShare == null ? Map.of() : stages(seconds, loadShare * seconds),
                 images.total().orElse(null));
@@ -212,8 +215,9 @@ public final class Coverage {
             return Optional.of(
                     "round " + suspicious.number() + " may have had an outage or lost data: " + suspicious.reason());
         }
-        if (images.doubt().isPresent()) {
-            return images.doubt();
+        Optional<String> ofImages = images.doubt(pairs.hasCutPower());
+        if (ofImages.isPresent()) {
+            return ofImages;
         }
         if (2 * total.conclusive() <= total.rounds() - excused) {
             return Optional.of("only " + total.conclusive() + " of " + total.rounds() + " rounds were conclusive");

@@ -56,9 +56,10 @@ final class CrashImageCoverage {
                 a.failed() + b.failed());
     }
 
-    /** Why the hunt cannot pass. The images replace the traps that cut the power, so other rounds cannot make up for them. */
-    Optional<String> doubt() {
+    /** Why the hunt cannot pass. The images replace the traps that cut the power, so only such traps can make up for them. */
+    Optional<String> doubt(boolean trapsCutPower) {
         return rounds.stream()
+                .filter(round -> !trapsCutPower || !round.rulesOutImages())
                 .filter(round -> round.observed()
                                 .images()
                                 .filter(images -> !images.doubts().isEmpty())
@@ -78,6 +79,10 @@ final class CrashImageCoverage {
         Map<String, List<String>> latest = new TreeMap<>();
         rounds.forEach(
                 round -> round.observed().images().ifPresent(images -> latest.put(round.workload(), images.leftOut())));
+        rounds.stream()
+                .filter(RoundResult::rulesOutImages)
+                .forEach(round -> latest.put(
+                        round.workload(), List.of("crash images: round 1 could check none, so traps replace them")));
         Map<String, String> workloads = new LinkedHashMap<>();
         latest.forEach(
                 (workload, lines) -> lines.forEach(line -> workloads.merge(line, workload, (a, b) -> a + " and " + b)));

@@ -23,6 +23,8 @@ final class CrashImageRounds {
     /** The more is written, the likelier the recording has a split page, a compaction or a new log. */
     private static final int RATE = 400;
 
+    private static final int OPS_PER_KEY = 8;
+
     private final HuntScope scope;
     private final List<Check> checks;
     private final long laterSeconds;
@@ -65,7 +67,7 @@ final class CrashImageRounds {
         Duration load = Duration.ofSeconds(Math.max(round.toSeconds() / PARTS, 3L * faults.size()));
         Duration interval = Duration.ofMillis(load.toSeconds() * 10 / (faults.size() + 2) * 100);
         // Unlike in other rounds, the load may be extended, so that the recording has a restart and every action.
-        TestSettings settings = RoundLoad.ofStorage(checks.get(turn), scope, RATE)
+        TestSettings settings = RoundLoad.ofStorage(checks.get(turn), scope, RATE, OPS_PER_KEY)
                 .applyTo(common)
                 .with(Setting.TIME_LIMIT, load)
                 .with(Setting.SAFETY_ONLY, true)

@@ -210,6 +210,14 @@ final class CrashPointCoverage {
                                 CrashPointState.NO_DATA));
     }
 
+    /** Whether a trap has decided one of the power failures that crash images stand for. */
+    boolean hasCutPower() {
+        return tried().entrySet().stream()
+                .anyMatch(pair -> imageShapes.contains(pair.getKey().effect())
+                        && List.of(CrashPointState.PASSED, CrashPointState.VIOLATION)
+                                .contains(pair.getValue()));
+    }
+
     /** What was left out and how to include it, one line each. */
     List<String> leftOut() {
         List<String> lines = new ArrayList<>();

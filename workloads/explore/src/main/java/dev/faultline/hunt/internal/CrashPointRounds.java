@@ -45,6 +45,9 @@ final class CrashPointRounds {
     private static final Duration CONFIRM_TIME = Duration.ofSeconds(30);
     private static final int FRUITLESS_MAX = 2;
 
+    /** Keys that are soon left alone are old data for the later trials. */
+    private static final int OPS_PER_KEY = 40;
+
     /** One of these comes second, because only they see half of a transaction. */
     private static final List<String> TRANSACTIONS = List.of("append", "bank");
 
@@ -88,6 +91,14 @@ final class CrashPointRounds {
 
     private Duration reserve() {
         return checks.size() > 1 && time.compareTo(SHORTEST.multipliedBy(8)) >= 0 ? time.dividedBy(4) : Duration.ZERO;
+    }
+
+    /** New rounds, which also cut the power. Call it before the first one is planned. */
+    CrashPointRounds withoutImages(Duration budget) {
+        CrashPointRounds rounds =
+                new CrashPointRounds(scope.withoutImages(), scope.checks().get(0), budget);
+        rounds.continueAfter(passed);
+        return rounds;
     }
 
     /** Makes these pairs come after the others. */
@@ -146,7 +157,7 @@ final class CrashPointRounds {
     private TestSettings settings(TestSettings common, List<String> traps, Predicate<String> actions, Duration limit) {
         Check check = checks.element();
         int rate = check.workload().variations(scope.system()).containsKey("ops-per-key") ? 200 : 60;
-        return RoundLoad.ofStorage(check, scope, rate)
+        return RoundLoad.ofStorage(check, scope, rate, OPS_PER_KEY)
                 .applyTo(common)
                 .with(Setting.TIME_LIMIT, limit)
                 .with(Setting.FAULTS, scope.restartsAndActions(actions))

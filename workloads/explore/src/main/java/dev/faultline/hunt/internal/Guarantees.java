@@ -83,11 +83,11 @@ public record Guarantees(
             "disk:full",
             List.of(TrapEffect.FULL));
 
-    /** The crash images that these faults allow. A torn write outlives earlier unsynced ones, so it is a reordering too. */
+    /** The crash images that these faults allow.  */
     private static final Map<String, List<String>> IMAGES_OF = Map.of(
             "disk", List.of("lose", "torn", "reorder"),
             "disk:lose", List.of("lose"),
-            "disk:torn", List.of("lose", "torn", "reorder"),
+            "disk:torn", List.of("lose", "torn"),
             "disk:reorder", List.of("lose", "reorder"));
 
     /** A lock-step program does not say which operations it knows, and may crash on the others. */
@@ -163,8 +163,9 @@ public record Guarantees(
         Map<String, TrapEffect> named = Words.byName(List.of(TrapEffect.values()), HuntScope.Reach::word);
         Set<TrapEffect> effects = EnumSet.noneOf(TrapEffect.class);
         for (String word : faults.isEmpty() ? List.of(DEFAULT) : faults) {
+            // The recording begins after the first start, so images cannot replace the traps there.
             TRAPS_OF.getOrDefault(word, List.of()).stream()
-                    .filter(effect -> !imageShapes.contains(effect.word()))
+                    .filter(effect -> faults.contains(FIRST_START) || !imageShapes.contains(effect.word()))
                     .forEach(effects::add);
             if (word.startsWith(TRAP) && !word.equals(FIRST_START)) {
                 if (!named.containsKey(word)) {

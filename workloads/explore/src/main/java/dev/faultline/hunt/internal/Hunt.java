@@ -269,6 +269,9 @@ public final class Hunt {
         if (result.violated() && result.run() != null) {
             findings.add(new Findings.Violation(result, round.test(), round.variables()), latestSearch);
         }
+        if (result.rulesOutImages()) {
+            planner.useTrapsInsteadOfImages(timeLeft());
+        }
         listener.accept(result);
         unlearned.add(result);
         crashes += result.crashed() ? 1 : 0;

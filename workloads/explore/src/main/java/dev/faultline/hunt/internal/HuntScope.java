@@ -82,6 +82,22 @@ public record HuntScope(
         }
     }
 
+    /** The same scope with traps in place of crash images. */
+    HuntScope withoutImages() {
+        List<TrapEffect> traps = Stream.of(TrapEffect.values())
+                .filter(effect ->
+                        reach.traps().contains(effect) || reach.imageShapes().contains(effect.word()))
+                .toList();
+        return new HuntScope(
+                system,
+                checks,
+                faults,
+                targets,
+                nodeCounts,
+                leftOut,
+                new Reach(reach.realTime(), traps, List.of(), reach.firstStart(), reach.variables()));
+    }
+
     /** The names of all faults that the hunt may inject. */
     public List<String> faultWords() {
         return Stream.concat(

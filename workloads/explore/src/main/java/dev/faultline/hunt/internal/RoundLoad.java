@@ -25,9 +25,6 @@ record RoundLoad(
     /** Each client of a client program is a process of its own. */
     private static final int PROGRAMS_MAX = 12;
 
-    /** Keys that are soon left alone are old data for the later crashes. */
-    private static final Map<String, String> STORAGE_OPTIONS = Map.of("ops-per-key", "40", "deletes", "yes");
-
     private record Level(int clients, int rate) {}
 
     /**
@@ -55,10 +52,11 @@ record RoundLoad(
     }
 
     /** A load for crash points and crash images, which adds, overwrites and deletes keys. A rate that the system states takes precedence. */
-    static RoundLoad ofStorage(Check check, HuntScope scope, int rate) {
+    static RoundLoad ofStorage(Check check, HuntScope scope, int rate, int opsPerKey) {
         int nodes = scope.nodeCounts().get(0);
         int group = check.workload().group(nodes);
-        Map<String, String> options = new TreeMap<>(STORAGE_OPTIONS);
+        Map<String, String> options =
+                new TreeMap<>(Map.of("ops-per-key", Integer.toString(opsPerKey), "deletes", "yes"));
         options.keySet().retainAll(check.workload().variations(scope.system()).keySet());
         options.putAll(check.options());
         int timeout = (int) Math.max(

@@ -68,7 +68,8 @@ final class RoundPlanner {
     private final Map<String, GuidedSearch> searches = new HashMap<>();
     private final Set<String> used = new HashSet<>();
     final CrashImageRounds images;
-    final CrashPointRounds pointSearches;
+    CrashPointRounds pointSearches;
+    private boolean imagesRuledOut;
     private int planned;
     private boolean searched;
 
@@ -122,6 +123,11 @@ final class RoundPlanner {
                 images.laterBudget());
     }
 
+    void useTrapsInsteadOfImages(Duration left) {
+        imagesRuledOut = true;
+        pointSearches = pointSearches.withoutImages(left);
+    }
+
     void learn(RoundResult result) {
         lessons.learn(result);
         // A hunt cannot pass until each workload has had a conclusive round, so one mishap must not use up its turn.
@@ -138,6 +144,7 @@ final class RoundPlanner {
         planned++;
         boolean maySearch = scope.nodeCounts().get(0) == 1 || planned > ROUNDS_BEFORE_SEARCH;
         return images.next(tests.common(), left)
+                .filter(any -> !imagesRuledOut)
                 .map(plan -> ofStorage(InjectionStyle.CRASH_IMAGES, plan))
                 .or(() -> maySearch
                         ? pointSearches

@@ -248,6 +248,13 @@ public record RoundResult(
         return FINAL_READ_CHECKERS.contains(found.checker()) && found.kind() == VerdictKind.UNKNOWN;
     }
 
+    /** Whether the hunt's first round could check no crash image, as when the server must be process 1. Traps then take their place. */
+    boolean rulesOutImages() {
+        return number == 1
+                && style.equals(InjectionStyle.CRASH_IMAGES.word())
+                && observed.images().filter(images -> images.distinct() > 0).isEmpty();
+    }
+
     /** The crash images that have one of these symptoms. */
     public List<CrashImagesRecord.Failure> failedImages(List<String> shown) {
         return observed.images().stream()
