@@ -3,11 +3,11 @@
 Its argument chooses a flaw. Two of them show only in a start that finds an unfinished file:
   slow       that start takes very long
   refusing   reads fail after that start
-  unsynced   the directory is never synced
+  early      the directory is synced just after the reply
+  inodes     it starts only if its files have kept their inode numbers, which is no flaw
   outside    the files are not in the data directory
 """
 
-import json
 import os
 import socketserver
 import sys
@@ -27,12 +27,13 @@ def sync(path: Path) -> None:
 
 def add(element: str) -> None:
     NEW.write_text(element)
+    os.symlink(str(NEW.stat().st_ino), ROOT / f"{element}.inode")
     NEW.chmod(0o640)
     sync(NEW)
     NEW.rename(ROOT / f"{element}.data")
     os.link(ROOT / f"{element}.data", ROOT / f"{element}.hard")
     os.symlink(f"{element}.hard", ROOT / f"{element}.element")
-    if MODE != "unsynced":
+    if MODE != "early":
         sync(ROOT)
 
 
@@ -51,15 +52,20 @@ class Handler(socketserver.StreamRequestHandler):
             pass
         if words[:1] == ["POST"]:
             add(words[1][1:])
-        body = json.dumps(read() if words[:1] == ["GET"] else [])
+        body = str(read() if words[:1] == ["GET"] else [])
         status = "500 Error" if MODE == "refusing" and UNFINISHED else "200 OK"
         self.wfile.write(f"HTTP/1.0 {status}\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
+        if MODE == "early":
+            sync(ROOT)
 
 
 ROOT.mkdir(exist_ok=True)
 Path("/dev/shm/running").touch(exist_ok=False)
 UNFINISHED = NEW.exists()
 print("elements:", len(read()), flush=True)
+for data in ROOT.glob("*.data"):
+    if MODE == "inodes" and os.readlink(data.with_suffix(".inode")) != str(data.stat().st_ino):
+        sys.exit("error: a file has been replaced")
 if MODE == "slow" and UNFINISHED:
     time.sleep(3600)
 if os.fork() == 0:

@@ -55,9 +55,15 @@ class CrashImagesIT {
     }
 
     @Test
-    void a_name_that_was_not_synced_is_the_diagnosis() throws Exception {
-        assertThat(run("unsynced", "--crash-shapes=lose", 1).failures().get(0).diagnosis())
+    void a_reply_just_before_the_sync_is_found() throws Exception {
+        assertThat(run("early", "--crash-shapes=lose", 1).failures().get(0).diagnosis())
                 .containsPattern("^dropped: the creation of 100% \\+é/\\d+.element");
+    }
+
+    @Test
+    void a_store_that_cannot_start_on_a_copy_of_its_files_is_not_accused() throws Exception {
+        assertThat(run("inodes", "--crash-shapes=lose", 2).doubts())
+                .anyMatch(doubt -> doubt.contains("has been replaced"));
     }
 
     @Test

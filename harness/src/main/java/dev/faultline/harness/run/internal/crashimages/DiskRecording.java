@@ -39,8 +39,9 @@ final class DiskRecording {
     /**
      * @param position the number of changes before it
      * @param file empty unless the server has asked for it
+     * @param held whether the disk delayed it
      */
-    record Sync(long nanos, int position, String file) {}
+    record Sync(long nanos, int position, String file, boolean held) {}
 
     private static final class Inode {
         /** The mode, the owner and a link's target, by the number of earlier changes. */
@@ -74,17 +75,18 @@ final class DiskRecording {
                         .put(changes.size(), String.join(" ", List.of(words).subList(3, words.length)));
             case "ordered" ->
                 inode(Integer.parseInt(words[2])).dirtyPages.values().forEach(ordered::addAll);
-            case "sync" -> syncs.add(new Sync(nanos, changes.size(), FileChange.decode(words[2])));
+            case "sync", "held-sync" ->
+                syncs.add(new Sync(nanos, changes.size(), FileChange.decode(words[2]), words[1].equals("held-sync")));
             case "durable" ->
                 sync(nanos, inode(Integer.parseInt(words[2])), Long.parseLong(words[3]), Long.parseLong(words[4]));
             case "commit" -> makeDurable(nanos, lastEntry);
             case "attribute" -> hasAttributes = true;
             case "begin" -> {
-                syncs.add(new Sync(nanos, changes.size(), ""));
+                syncs.add(new Sync(nanos, changes.size(), "", false));
                 Collections.fill(durableBy, 0);
             }
             case "end" -> {
-                syncs.add(new Sync(nanos, changes.size(), ""));
+                syncs.add(new Sync(nanos, changes.size(), "", false));
                 ending = words[2];
             }
             default -> throw new IllegalStateException("the recording has the unknown event " + words[1]);
@@ -103,12 +105,7 @@ final class DiskRecording {
         for (long from = start, to; from < end; from = to) {
             int page = Math.toIntExact(from / FileChange.PAGE);
             to = Math.min(end, (page + 1L) * FileChange.PAGE);
-            // FUSE splits a write at page boundaries, and writes mapped pages back in an order that is not the
-            // program's.
-            if (isPending(inode.lastWrite)
-                    && (words[1].equals("writeback")
-                            || (from % FileChange.PAGE == 0
-                                    && changes.get(inode.lastWrite).to() == from))) {
+            if (continues(inode.lastWrite, from, words[1].equals("writeback"))) {
                 withinWrite.set(inode.lastWrite + 1, changes.size() + 1);
             }
             boolean appends = to > inode.size;
@@ -125,6 +122,16 @@ final class DiskRecording {
             inode.allocated.set(page);
             inode.size = Math.max(inode.size, to);
         }
+    }
+
+    /** FUSE splits a write at a page boundary, even a synchronous one, and writes mapped pages back in an order that is not the program's. */
+    private boolean continues(int earlier, long from, boolean mapped) {
+        boolean adjacent = earlier >= 0
+                && from % FileChange.PAGE == 0
+                && changes.get(earlier).to() == from;
+        return isPending(earlier)
+                ? adjacent || mapped
+                : adjacent && changes.get(earlier).from() % FileChange.PAGE != 0;
     }
 
     private void resize(long nanos, int id, long size) {
@@ -196,7 +203,7 @@ final class DiskRecording {
             int change = due.pop();
             if (isPending(change)) {
                 if (syncs.get(lastSync()).position() < changes.size()) {
-                    syncs.add(new Sync(nanos, changes.size(), ""));
+                    syncs.add(new Sync(nanos, changes.size(), "", false));
                 }
                 durableBy.set(change, lastSync());
                 due.addAll(changes.get(change).needs());

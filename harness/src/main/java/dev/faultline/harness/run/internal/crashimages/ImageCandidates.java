@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,10 @@ import java.util.stream.Collectors;
 final class ImageCandidates {
     /** A change that stays pending is varied at the sync that ends this, and before that only while it is among so many latest ones. */
     private static final int LATEST_PENDING = 16;
+
+    private static final String AT_HELD_SYNC = "none at a held sync ";
+    private static final String AT_SYNC = "none at a sync ";
+    private static final String AT_END = "none at the end ";
 
     private final DiskRecording disk;
     private final Collection<String> shapes;
@@ -56,7 +61,7 @@ final class ImageCandidates {
             if (!synced.isEmpty() || sync == disk.lastSync()) {
                 Set<Integer> varied = new TreeSet<>(synced);
                 pending.descendingSet().stream().limit(LATEST_PENDING).forEach(varied::add);
-                addAtSync(sync, varied);
+                addAtSync(sync, varied, sync < disk.lastSync() && isRestOfWrite(synced.get(0), sync) ? "torn" : "lose");
             }
             synced.forEach(pending::remove);
         }
@@ -80,11 +85,23 @@ final class ImageCandidates {
         }
     }
 
-    private void addAtSync(int sync, Set<Integer> varied) {
+    private boolean isRestOfWrite(int change, int sync) {
+        return disk.isWithinWrite(change) && disk.durableBy(change - 1) < sync;
+    }
+
+    /** @param shape that of the image without any pending change */
+    private void addAtSync(int sync, Set<Integer> varied, String shape) {
         String file = FileChange.withoutNumbers(disk.syncs.get(sync).file());
         String among = " at " + file
                 + varied.stream().map(patterns::get).distinct().sorted().toList();
-        add("none" + among, () -> new Subject("sync", file.isEmpty() ? "." : file, "lose"), () -> durable(sync));
+        if (allows(shape)) {
+            String variant =
+                    sync == disk.lastSync() ? AT_END : disk.syncs.get(sync).held() ? AT_HELD_SYNC : AT_SYNC;
+            add(
+                    variant + shape + among,
+                    () -> new Subject("sync", file.isEmpty() ? "." : file, shape),
+                    () -> durable(sync));
+        }
         if (varied.size() > 1) {
             for (int change : varied) {
                 add(change, "reorder", "alone" + among, () -> durable(sync).with(List.of(change)));
@@ -93,12 +110,16 @@ final class ImageCandidates {
         }
     }
 
+    private boolean allows(String shape) {
+        return shape.equals("lose") || shapes.contains(shape);
+    }
+
     private CrashImage durable(int sync) {
         return CrashImage.durable(disk, sync);
     }
 
     private void add(int index, String shape, String variant, Supplier<CrashImage> image) {
-        if (shape.equals("lose") || shapes.contains(shape)) {
+        if (allows(shape)) {
             FileChange change = disk.changes.get(index);
             // Headers usually lie in the first page.
             String pattern = shape + " " + patterns.get(index) + (change.page() == 0 ? " first page " : " ") + variant;
@@ -115,12 +136,24 @@ final class ImageCandidates {
                         : new Candidate(others.get(0).subject, others.get(0).pattern, image));
     }
 
-    /** The subjects take turns, and so do the patterns of each, the rarest first. Two candidates may give the same image. */
+    /**
+     * The plainest power failures come first, so that even a short check finds a write that is acknowledged before its sync. Then the
+     * subjects take turns, and so do the patterns of each, the rarest first. Two candidates may give the same image.
+     */
     List<Candidate> inOrder(Dice dice) {
         Map<Subject, List<List<Candidate>>> bySubject = alike.values().stream()
                 .map(dice::shuffled)
                 .collect(Collectors.groupingBy(some -> some.get(0).subject, LinkedHashMap::new, Collectors.toList()));
-        return inTurns(bySubject.values().stream().map(ImageCandidates::inTurns).toList());
+        Set<Candidate> order = new LinkedHashSet<>();
+        for (String variant : List.of(AT_HELD_SYNC, AT_END, AT_SYNC)) {
+            alike.values().stream()
+                    .filter(some -> some.get(0).pattern.startsWith(variant))
+                    .max(Comparator.comparingInt(List::size))
+                    .ifPresent(commonest -> order.add(commonest.get(commonest.size() / 2)));
+        }
+        order.addAll(inTurns(
+                bySubject.values().stream().map(ImageCandidates::inTurns).toList()));
+        return List.copyOf(order);
     }
 
     private static List<Candidate> inTurns(List<List<Candidate>> groups) {

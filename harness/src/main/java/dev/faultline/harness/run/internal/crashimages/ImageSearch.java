@@ -87,6 +87,7 @@ final class ImageSearch {
             long now = clock.nanos();
             if (now >= deadline
                     || failures.size() == failuresMax
+                    || doubts.size() == FAILURES_MAX
                     || patient.stopped().getAsBoolean()) {
                 return;
             }
@@ -166,16 +167,31 @@ final class ImageSearch {
             result = patient.check(image, suspicion.second());
         }
         checkControl();
-        if (!result.failed()) {
-            unrepeated += suspicion.kind() == Kind.VIOLATED || suspicion.kind() == Kind.EXITED ? 1 : 0;
-        } else if (result.kind() == Kind.SILENT
-                || (result.kind() == Kind.REFUSED && hurriedLimit.compareTo(patient.limit()) > 0)) {
-            doubts.add("on a crash image, " + result.summary() + "; " + new ImageDiagnosis(smallest, -1).text());
+        if (!result.failed() && suspicion.kind() != Kind.VIOLATED) {
+            unrepeated += suspicion.kind() == Kind.EXITED ? 1 : 0;
+            return result.kind();
+        }
+        if (!result.failed() || mayBeEnvironment(smallest, result)) {
+            String summary = result.failed() ? result.summary() : suspicion.summary() + ", but not in a later attempt";
+            doubt("on a crash image, " + summary + "; " + new ImageDiagnosis(smallest, -1).text());
             return Kind.SILENT;
-        } else if (failures.add(key(smallest, result))) {
+        }
+        if (failures.add(key(smallest, result))) {
             onFailure.accept(ImageDiagnosis.of(smallest, fails), result);
         }
         return result.kind();
+    }
+
+    /** Whether a busy machine can explain a failure, or the file system of the images, which may lack something that the server needs. */
+    private boolean mayBeEnvironment(CrashImage image, Result result) {
+        if (result.kind() == Kind.SILENT
+                || (result.kind() == Kind.REFUSED && hurriedLimit.compareTo(patient.limit()) > 0)) {
+            return true;
+        }
+        CrashImage complete = CrashImage.durable(disk, disk.lastSync()).withAllBefore(disk.changes.size());
+        return result.kind() != Kind.VIOLATED
+                && image.lost().isEmpty()
+                && hurried().check(complete, false).kind() == result.kind();
     }
 
     static String key(CrashImage image, Result result) {
@@ -218,8 +234,8 @@ final class ImageSearch {
             lines.add("crashes late in the load: the recording reached its size limit");
         }
         if (unrepeated > 0) {
-            lines.add("the first seconds after a start: " + unrepeated
-                    + " of the images passed only with more time or another start");
+            lines.add("the first start after a power failure: the server needed another start on " + unrepeated
+                    + " of the images");
         }
         return lines;
     }

@@ -113,11 +113,28 @@ class ImageCandidatesTest {
     }
 
     @Test
+    void the_first_image_lacks_the_write_of_a_held_sync() {
+        String common = ("write 2 0 8 0;" + SYNC + ";").repeat(20);
+        DiskRecording disk = recording(common + "write 2 0 8 0;held-" + SYNC + ";" + common + "delete 1 0 db");
+
+        assertThat(images(disk, ALL).get(0).lost()).containsExactly(22);
+    }
+
+    @Test
+    void lose_alone_splits_no_synchronous_write() {
+        DiskRecording disk = recording("write 2 4000 4096 0;" + SYNC + ";write 2 4096 4300 96;" + SYNC);
+
+        assertThat(images(disk, List.of("lose")))
+                .extracting(image -> image.kept().length() - 2)
+                .containsOnly(0, 2);
+    }
+
+    @Test
     void a_rare_pattern_comes_before_the_repetitions_of_a_common_one() {
         String common = ("write 2 0 8 0;" + SYNC + ";").repeat(200);
         DiskRecording disk = recording(common + "write 2 8208 8224 0;" + common);
 
-        assertThat(images(disk, ALL).subList(0, 10))
+        assertThat(images(disk, ALL).subList(0, 12))
                 .anyMatch(image -> image.lost().equals(List.of(202)));
     }
 

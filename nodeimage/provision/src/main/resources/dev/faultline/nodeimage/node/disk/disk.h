@@ -213,7 +213,7 @@ __attribute__((format(printf, 1, 2))) void record(const char *format, ...);
 void record_write(const struct inode *inode, int fd, off_t from, off_t to, bool mapped);
 void record_status(const struct inode *inode, const char *path);
 void record_name(const char *path, const char *renamed_from);
-void record_sync(const char *path); /* before it makes anything durable */
+void record_sync(const char *path); /* before it makes anything durable; may release the lock for a moment */
 void print_encoded(FILE *out, const char *text); /* a space, and the text in percent-encoding */
 int64_t nanos_of(clockid_t clock);
 

@@ -7,6 +7,8 @@
 
 #define BYTES_MAX (512LL << 20)
 #define EVENTS_MAX 300000
+#define HELD_ONE_IN 12
+#define HELD_MS 20
 
 static FILE *calls, *bytes; /* NULL unless a recording is under way */
 static off_t bytes_recorded;
@@ -96,9 +98,17 @@ void record_name(const char *path, const char *renamed_from) {
         print_name(renamed_from);
 }
 
+/* A sync takes no time on this disk. Some are held, so that a reply that was sent too early reaches its client before they end. */
 void record_sync(const char *path) {
+    static uint64_t seed;
+    bool held = calls != NULL && draw(&seed) % HELD_ONE_IN == 0;
+    if (held) {
+        pthread_mutex_unlock(&lock);
+        nanosleep(&(struct timespec){0, HELD_MS * 1000000}, NULL);
+        pthread_mutex_lock(&lock);
+    }
     if (has_room(0)) {
-        record("sync");
+        record(held ? "held-sync" : "sync");
         print_encoded(calls, below(path));
     }
 }
