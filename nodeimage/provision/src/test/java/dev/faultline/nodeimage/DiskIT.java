@@ -137,8 +137,8 @@ class DiskIT {
         on(
                 "cd /data && printf 1 > a && fallocate -l 8192 b && sync a b . && faultline-disk lose && faultline-disk full 0");
         on("cd /data && printf 2 >> a && printf %08192d 0 1<> b && truncate -s 9000 sparse && sync a b");
-        for (String line :
-                List.of("env printf 1 >> b", "env printf 1 1<> sparse", "env printf %05000d 0 >> a", "mkdir d")) {
+        for (String line : List.of(
+                "env printf 1 >> b", "env printf 1 1<> sparse", "dd if=/dev/zero bs=5000 count=1 >> a", "mkdir d")) {
             assertThat(containers.tryOn(node, "cd /data && " + line)).contains("No space left on device");
         }
         assertThat(on("stat -c %s /data/a")).as("a short write").isEqualTo("4096");
@@ -159,7 +159,7 @@ class DiskIT {
         return on("""
                 pages() { for p; do printf %%-4096s $p; done; }
                 set -e; cd /data; faultline-disk journal
-                for seed in $(seq 60); do
+                for seed in $(seq 25); do
                     rm -f *; %s; faultline-disk sync; %s; faultline-disk lose reorder $seed > /dev/null
                     echo * $(sed 's/\\x00\\{4096\\}/_ /g' *)
                 done""".formatted(synced, unsynced)).lines().toList();

@@ -21,12 +21,12 @@ sub mount { run "mount -o loop,commit=3600,noatime $image $top" }
 
 # Writes end at block boundaries. Within its last block, ext4 may commit the size of an append without the bytes, as "reorder" does.
 # No space is reserved beyond the end of a file, because ext4 gives that up when a write fails.
-# A hole is committed at once, because our disk would write back later writes to it with that commit, as ext4 may but need not.
+# A hole is punched between two syncs, because a file system may write back the pages around it, but need not.
 my %calls = (
     write => sub { my $skip = pick(0, 100); sysseek $_[0], blocks(3) + $skip, 0; syswrite $_[0], pick('a' .. 'z') x ($BLOCK - $skip) },
     truncate => sub { truncate $_[0], $BLOCK + blocks(4) },
     fallocate => sub { call 'fallocate', $_[0], 0, 0, (-s $_[0]) + $BLOCK },
-    punch => sub { call('fallocate', $_[0], 3, blocks(3), $BLOCK) and call 'fsync', opened('marks', O_RDONLY) },
+    punch => sub { call('fsync', $_[0]) and call('fallocate', $_[0], 3, blocks(3), $BLOCK) and call 'fsync', opened('marks', O_RDONLY) },
     fsync => sub { call 'fsync', $_[0] },
     fdatasync => sub { call 'fdatasync', $_[0] },
     dirsync => sub { call 'fsync', opened('marks', O_RDONLY) },
