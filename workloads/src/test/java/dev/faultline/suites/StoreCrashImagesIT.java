@@ -35,7 +35,7 @@ class StoreCrashImagesIT {
                 "hunt",
                 "--system=" + system,
                 "--workload=" + workload,
-                "--faults=kill,disk:torn",
+                "--faults=kill,disk:torn,disk:reorder",
                 "--budget=90s",
                 "--rounds=1",
                 "--seed=1");
