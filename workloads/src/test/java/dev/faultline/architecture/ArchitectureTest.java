@@ -27,7 +27,7 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.run.Judge;
 import dev.faultline.harness.run.Runner;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.store.TestRecord;
@@ -212,7 +212,7 @@ class ArchitectureTest {
                 .that(type(Runner.class)
                         .or(resideInAPackage("..run.internal.lifecycle").and(simpleNameEndingWith("Stage"))))
                 .should()
-                .dependOnClassesThat(implement(Participant.class).or(implement(Provider.class)))
+                .dependOnClassesThat(implement(RunParticipant.class).or(implement(Provider.class)))
                 .orShould()
                 .callMethod(Provider.class, "name")
                 .check(ALL);
@@ -234,7 +234,7 @@ class ArchitectureTest {
                 .because("other code may only show or copy the version of a run")
                 .check(others);
         noClasses()
-                .that(not(simpleName("Routing").or(simpleName("LockStepProgram"))))
+                .that(not(simpleName("RoutingMode").or(simpleName("LockStepProgram"))))
                 .should()
                 .accessField(ReleaseBehavior.class, "OPTION")
                 .because("other code may only declare that option, or hide it from a program")

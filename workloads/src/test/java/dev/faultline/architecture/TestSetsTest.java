@@ -2,7 +2,7 @@ package dev.faultline.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.internal.options.Catalogue;
+import dev.faultline.cli.internal.options.PluginCatalogue;
 import dev.faultline.table.Row;
 import dev.faultline.table.Table;
 import java.io.IOException;
@@ -112,7 +112,7 @@ class TestSetsTest {
                         .filter(row -> tuning.stream()
                                 .allMatch(option -> row.values(option).isEmpty()))
                         .map(Row::system))
-                .hasSameElementsAs(Catalogue.INSTALLED.systems().keySet());
+                .hasSameElementsAs(PluginCatalogue.INSTALLED.systems().keySet());
     }
 
     @Test

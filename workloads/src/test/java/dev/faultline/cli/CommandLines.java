@@ -4,7 +4,7 @@ import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.checkers.linear.Algorithm;
 import dev.faultline.cli.internal.check.GenerateCommand;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.options.Catalogue;
+import dev.faultline.cli.internal.options.PluginCatalogue;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.catalogue.Faults;
@@ -79,21 +79,21 @@ public final class CommandLines {
     }
 
     private void names() {
-        Catalogue.INSTALLED.systems().forEach((name, system) -> {
+        PluginCatalogue.INSTALLED.systems().forEach((name, system) -> {
             names("system", List.of(name));
             names("system " + name + " has fault", Faults.namesOn(system));
             names("system " + name + " runs on", system.providers());
             lines.add("system " + name + " default nodes " + system.nodes().preset());
             options("system " + name, system.options());
         });
-        Catalogue.INSTALLED.workloads().forEach((name, workload) -> {
+        PluginCatalogue.INSTALLED.workloads().forEach((name, workload) -> {
             names("workload", List.of(name));
-            Catalogue.INSTALLED.systems().values().stream()
+            PluginCatalogue.INSTALLED.systems().values().stream()
                     .filter(workload::runsOn)
                     .forEach(system -> lines.add("workload " + name + " runs on " + system.name()));
             options("workload " + name, workload.options());
         });
-        names("provider", Catalogue.INSTALLED.providers().keySet());
+        names("provider", PluginCatalogue.INSTALLED.providers().keySet());
         for (FaultKind kind : Faults.WITH_COMBINED) {
             names("fault", List.of(kind.name()));
             kind.shapes().forEach(deck -> names("fault " + kind.name() + " shape", deck));

@@ -10,7 +10,7 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Words;
-import dev.faultline.hunt.internal.Guarantees;
+import dev.faultline.hunt.internal.ClaimedGuarantees;
 import dev.faultline.hunt.internal.HuntScope;
 import dev.faultline.workloads.bank.Bank;
 import dev.faultline.workloads.register.Register;
@@ -41,7 +41,7 @@ class HuntScopeTest {
                     register: {write: "PUT /k/{key}/{value}", delete: "DELETE /k/{key}", read: {request: "GET /k/{key}", absent: 404}}
                 """.formatted(services));
         List<Workload<?>> known = List.of(new Register(), new GrowOnlySet(), new Bank());
-        return new Guarantees(List.of(), Map.of(), List.of(faults), List.of(), null, Map.of())
+        return new ClaimedGuarantees(List.of(), Map.of(), List.of(faults), List.of(), null, Map.of())
                 .scope(
                         ComposeSystem.read(file, "compose.yaml", Map.of()).system(),
                         Words.byName(known, Workload::name),

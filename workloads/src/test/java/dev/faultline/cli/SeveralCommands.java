@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import java.util.Arrays;
 
 /** Runs commands one after another in one JVM, each after a word {@code then}, until one does not end with 0. */
@@ -10,7 +10,7 @@ public final class SeveralCommands {
     private SeveralCommands() {}
 
     public static void main(String[] arguments) {
-        Logging.quiet();
+        FileLoggingSetup.quiet();
         int code = 0;
         for (int from = 0; from < arguments.length && code == 0; ) {
             int end = from + 1;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +55,7 @@ class BrokenStoreIT {
     private List<DynamicTest> run(int atOnce, long millisApart, Stream<Cell> cells) {
         runs = Executors.newScheduledThreadPool(atOnce);
         AtomicLong delay = new AtomicLong();
-        Logging.quiet();
+        FileLoggingSetup.quiet();
         Pattern named = Pattern.compile(System.getProperty("faultline.cells", ""));
         return cells.filter(cell -> named.matcher(cell.toString()).find())
                 .map(cell -> {

@@ -6,7 +6,7 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.Guests;
-import dev.faultline.harness.cluster.internal.HasRestartPolicies;
+import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
@@ -14,7 +14,7 @@ import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.fault.disk.BreakDisk;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import dev.faultline.matrix.Operations.Effect;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,7 +54,7 @@ final class StoreProvider implements Provider, InvocationHandler {
     private final AtomicInteger turn = new AtomicInteger();
 
     /** All that a run asks of its cluster. A proxy implements it, because a run needs few of these methods. */
-    interface Containers extends Cluster, Guests, ManagedProcesses, InjectsFaults, HasRestartPolicies, Shell {}
+    interface Containers extends Cluster, Guests, HasProcessSupervisor, InjectsFaults, DeclaresRestartPolicies, Shell {}
 
     StoreProvider(Store store, Shape shape, LoadClock clock) {
         this.store = store;

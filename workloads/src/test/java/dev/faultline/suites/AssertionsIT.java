@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -47,10 +47,10 @@ class AssertionsIT {
 
         assertThat(run.exitCode()).as(run.output()).isEqualTo(1);
         assertThat(run.output()).contains("following F1").doesNotContain("before any fault");
-        assertThat(CheckRecord.read(new RunFolder(results.resolve("latest"))))
-                .filteredOn(record -> record.outcome() == CheckRecord.Outcome.FALSE)
+        assertThat(CheckResultRecord.read(new RunFolder(results.resolve("latest"))))
+                .filteredOn(record -> record.outcome() == CheckResultRecord.Outcome.FALSE)
                 .allMatch(record -> record.output().endsWith("{\"order\":43}"))
-                .extracting(CheckRecord::name)
+                .extracting(CheckResultRecord::name)
                 .containsExactlyInAnyOrder("go-0.7.2", "go-0.9.0", "java", "python", "rust");
     }
 

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.client.Sets;
 import dev.faultline.harness.image.Systems;
-import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.junit.Chaos;
 import dev.faultline.harness.junit.ChaosContainers;
 import dev.faultline.harness.junit.ChaosRun;
@@ -186,7 +186,8 @@ class ChaosContainersIT {
 
         try (Stream<Path> files = Files.walk(logs)) {
             Path log = files.filter(Files::isRegularFile).sorted().findFirst().orElseThrow();
-            List<String> times = Files.readAllLines(TimedLog.timesOf(log).orElseThrow());
+            List<String> times =
+                    Files.readAllLines(TimestampedLogWriter.timesOf(log).orElseThrow());
             assertThat(times).hasSameSizeAs(Files.readAllLines(log)).startsWith("");
             assertThat(times.stream().skip(1)).isNotEmpty().allMatch(time -> time.matches("\\d{16}"));
         }

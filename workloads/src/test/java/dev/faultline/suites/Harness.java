@@ -9,7 +9,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.nightly.internal.Expectation;
+import dev.faultline.nightly.internal.SymptomExpectation;
 import dev.faultline.table.Row;
 import dev.faultline.table.Table;
 import java.io.IOException;
@@ -75,7 +75,7 @@ final class Harness {
 
     /** Runs a matrix row, which must have its verdict and its symptom within its tries, or show its declared stall. */
     static Harness ofRow(Path results, Row row) throws IOException, InterruptedException {
-        Expectation expectation = row.expectation();
+        SymptomExpectation expectation = row.expectation();
         Harness run;
         int tries = 0;
         do {

@@ -3,8 +3,8 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.faultline.harness.internal.StampedLine;
-import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.internal.TimestampedLogLine;
+import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,8 +45,8 @@ class KubernetesIT {
             List<String> lines = Files.readAllLines(log);
             assertThat(lines)
                     .isNotEmpty()
-                    .noneMatch(line -> StampedLine.of(line).time() != null);
-            assertThat(Files.readAllLines(TimedLog.timesOf(log).orElseThrow()))
+                    .noneMatch(line -> TimestampedLogLine.of(line).time() != null);
+            assertThat(Files.readAllLines(TimestampedLogWriter.timesOf(log).orElseThrow()))
                     .hasSameSizeAs(lines)
                     .allMatch(time -> time.matches("\\d{16}"));
         }

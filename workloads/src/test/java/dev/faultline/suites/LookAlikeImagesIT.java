@@ -2,7 +2,7 @@ package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.TestRecord;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ class LookAlikeImagesIT {
                         .environment()
                         .get("content.n1"))
                 .as("the history of tests identifies the image by its content")
-                .startsWith("sha256:" + ResultRecorder.images(run.folder()).get("store"));
+                .startsWith("sha256:" + TestHistoryRecorder.images(run.folder()).get("store"));
     }
 
     private Harness validRun(Path file, String options) throws Exception {

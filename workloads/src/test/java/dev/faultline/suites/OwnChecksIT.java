@@ -9,7 +9,7 @@ import dev.faultline.harness.junit.ChaosRun;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.Symptoms;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -68,10 +68,10 @@ class OwnChecksIT {
                 .containsExactly("no double charge");
         assertThat(Symptoms.of(broken.verdict())).containsExactly("checks: \"no double charge\"");
         assertThat(broken.folder().report()).content().contains("\"label\":\"check false", "traffic of shoppers");
-        String stored = Files.readString(CheckRecord.in(broken.folder()));
+        String stored = Files.readString(CheckResultRecord.in(broken.folder()));
         assertThat(Terminal.run("analyze", broken.folder().path().toString()).code())
                 .isEqualTo(1);
-        assertThat(CheckRecord.in(broken.folder())).hasContent(stored);
+        assertThat(CheckResultRecord.in(broken.folder())).hasContent(stored);
     }
 
     @Test

@@ -6,7 +6,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Origin;
 import dev.faultline.checkers.history.Replacements;
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.checkers.linear.Algorithm;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
@@ -59,8 +59,8 @@ record CheckOptions(
      *
      * @throws IllegalArgumentException if there is no such model, or it conflicts with the other options
      */
-    CheckRequest about(String model) {
-        return about(new NilReads(model, givenKeys(), model(model).nilFound()));
+    SelectedChecker about(String model) {
+        return about(new NilReadMeaning(model, givenKeys(), model(model).nilFound()));
     }
 
     KeyBy givenKeys() {
@@ -78,37 +78,37 @@ record CheckOptions(
         return new ModelOptions(model, initial, nilReads, options);
     }
 
-    CheckRequest about(NilReads nil) {
+    SelectedChecker about(NilReadMeaning nil) {
         String model = nil.model();
         KeyBy keys = nil.keys();
         if (model.equals(ModelCheck.LIST_APPEND)) {
             requireTransactions(model, keys, Set.of());
-            return CheckRequest.of(new ListAppendChecker().at(level(model)), UsageHints.ofLists());
+            return SelectedChecker.of(new ListAppendChecker().at(level(model)), UsageHints.ofLists());
         }
         if (model.equals(ModelCheck.RANGES)) {
             requireTransactions(model, keys, Set.of());
-            return CheckRequest.of(new RangeChecker(level(model)), UsageHints.NONE);
+            return SelectedChecker.of(new RangeChecker(level(model)), UsageHints.NONE);
         }
-        OptionHints hints = new OptionHints(model, options, keys);
+        WeakerGuaranteeHints hints = new WeakerGuaranteeHints(model, options, keys);
         if (model.equals(ModelCheck.RW_REGISTER)) {
             requireTransactions(model, keys, Set.of(INITIAL));
             RwRegisterChecker checker = new RwRegisterChecker().at(level(model));
             return initial == null
-                    ? CheckRequest.of(checker, UsageHints.NONE.and(hints))
-                    : CheckRequest.of(checker.initial(ModelOptions.initialValue(initial)), UsageHints.NONE);
+                    ? SelectedChecker.of(checker, UsageHints.NONE.and(hints))
+                    : SelectedChecker.of(checker.initial(ModelOptions.initialValue(initial)), UsageHints.NONE);
         }
         Checker named = NamedCheckers.named(model, options, keys, nil.observed());
         if (named == null) {
             return ofObject(model(model).model(nil.observed()), hints);
         }
-        requireNone(model, NilReads.concern(model) ? Set.of(ModelOptions.NIL_READS) : Set.of());
+        requireNone(model, NilReadMeaning.concern(model) ? Set.of(ModelOptions.NIL_READS) : Set.of());
         if (consistency != null) {
             throw new IllegalArgumentException(
                     CONSISTENCY + ": --model " + model + " implies its own consistency model; leave this option out");
         }
         UsageHints usage =
                 NamedCheckers.hasKeys(model) && keys.equals(KeyBy.NONE) ? UsageHints.ofOneObject() : UsageHints.NONE;
-        return CheckRequest.of(named, usage.and(hints));
+        return SelectedChecker.of(named, usage.and(hints));
     }
 
     /**
@@ -117,12 +117,13 @@ record CheckOptions(
      *
      * @param factory creates the request for a given meaning
      */
-    CheckRequest about(String model, KeyBy keys, History history, Function<NilReads, CheckRequest> factory) {
-        boolean observed = nilReadsGiven ? model(model).nilFound() : NilReads.areObserved(model, history);
-        NilReads nil = new NilReads(model, keys, observed);
-        CheckRequest lasting = adapted(factory.apply(nil), nil, history);
+    SelectedChecker about(
+            String model, KeyBy keys, History history, Function<NilReadMeaning, SelectedChecker> factory) {
+        boolean observed = nilReadsGiven ? model(model).nilFound() : NilReadMeaning.areObserved(model, history);
+        NilReadMeaning nil = new NilReadMeaning(model, keys, observed);
+        SelectedChecker lasting = adapted(factory.apply(nil), nil, history);
         if (!observed && !nilReadsGiven && nil.mayHideLoss(history)) {
-            NilReads strict = new NilReads(model, keys, true);
+            NilReadMeaning strict = new NilReadMeaning(model, keys, true);
             return lasting.unlessRefutedBy(
                     adapted(factory.apply(strict), strict, history),
                     "valid only if reads of nil give no information (--nil-reads nothing); if nil means that nothing"
@@ -134,7 +135,7 @@ record CheckOptions(
         }
         boolean ordered = lasting.explainer() != null || SEQUENTIAL.equals(consistency);
         if (!ordered || !EXPIRING.contains(model)) {
-            NilReads blind = new NilReads(model, keys, false);
+            NilReadMeaning blind = new NilReadMeaning(model, keys, false);
             return ExpiryChecker.of(lasting, adapted(factory.apply(blind), blind, history), lasting.hints(), history);
         }
         String each = model.equals("map") ? "kv" : model;
@@ -143,22 +144,23 @@ record CheckOptions(
         History marked = Replacements.in(
                 lasting.subject(history),
                 leased.stream().map(ExpiringModel::marked).toList());
-        OptionHints hints = new OptionHints(each, options, model.equals("map") ? KeyBy.VALUE_TUPLE : keys);
-        CheckRequest lenient = ofObject(expiring, hints).about(marked);
+        WeakerGuaranteeHints hints =
+                new WeakerGuaranteeHints(each, options, model.equals("map") ? KeyBy.VALUE_TUPLE : keys);
+        SelectedChecker lenient = ofObject(expiring, hints).about(marked);
         return ExpiryChecker.of(lasting, lenient, lenient.hints(), history);
     }
 
-    private static CheckRequest adapted(CheckRequest request, NilReads nil, History history) {
+    private static SelectedChecker adapted(SelectedChecker request, NilReadMeaning nil, History history) {
         History adapted = nil.adapt(history);
         if (nil.model().equals("counter") || nil.model().equals("counter-bounds")) {
-            return new CounterUpdates(adapted, nil.keys())
+            return new CounterUpdateAdapter(adapted, nil.keys())
                     .adapt(request, nil.model().equals("counter"));
         }
         return (nil.areHidden() ? request.with(request.hints().ignoringNilsOf(history)) : request).about(adapted);
     }
 
     /** Makes a VALID verdict on transactions name the default isolation level, if the user gave none. */
-    CheckRequest namingLevel(String model, CheckRequest request, History history) {
+    SelectedChecker namingLevel(String model, SelectedChecker request, History history) {
         if (consistency != null
                 || !List.of(ModelCheck.LIST_APPEND, ModelCheck.RW_REGISTER, ModelCheck.RANGES)
                         .contains(model)) {
@@ -174,8 +176,8 @@ record CheckOptions(
      * Creates the request for the named model and this history. A queue history with drains gets another checker,
      * because a drain is a series of dequeues, which the queue models do not support.
      */
-    CheckRequest about(String model, History history) {
-        CheckRequest named = about(model); // rejects options that do not fit the model
+    SelectedChecker about(String model, History history) {
+        SelectedChecker named = about(model); // rejects options that do not fit the model
         if (model.equals("map") && keyBy == null && hasKeyField(history)) {
             throw new IllegalArgumentException(
                     "--model map expects values of the form [key v], but these operations have the key in a"
@@ -186,11 +188,11 @@ record CheckOptions(
         if ((!inOrder && !model.equals("unordered-queue"))
                 || !plain
                 || !Functions.judged(history).contains("drain")) {
-            return NilReads.concern(model)
+            return NilReadMeaning.concern(model)
                     ? about(model, givenKeys(), history, this::about)
                     : namingLevel(model, named, history);
         }
-        return CheckRequest.of(new DrainedQueueChecker(inOrder), UsageHints.NONE)
+        return SelectedChecker.of(new DrainedQueueChecker(inOrder), UsageHints.NONE)
                 .takenFor("total-queue" + (inOrder ? " -o in-order=yes" : "") + ", because the queue was drained");
     }
 
@@ -208,14 +210,14 @@ record CheckOptions(
             known.addAll(SessionPromises.names());
             known.addAll(Isolation.names());
             if (!known.contains(consistency)) {
-                throw OptionValues.unknown(CONSISTENCY, "consistency model", consistency, known);
+                throw OptionValueParser.unknown(CONSISTENCY, "consistency model", consistency, known);
             }
         }
     }
 
     private void requireAlgorithm() {
         if (!algorithm.equals(Algorithm.AUTO) && !Algorithm.names().contains(algorithm)) {
-            throw OptionValues.unknown("--algorithm", "algorithm", algorithm, Algorithm.names());
+            throw OptionValueParser.unknown("--algorithm", "algorithm", algorithm, Algorithm.names());
         }
     }
 
@@ -234,7 +236,7 @@ record CheckOptions(
         return consistency == null
                 ? Isolation.SERIALIZABLE
                 : Isolation.named(consistency)
-                        .orElseThrow(() -> OptionValues.unknown(
+                        .orElseThrow(() -> OptionValueParser.unknown(
                                 CONSISTENCY, "consistency model of " + model, consistency, Isolation.names()));
     }
 
@@ -275,7 +277,7 @@ record CheckOptions(
                 option + ": applies only to linearizability; leave it out with --model " + model);
     }
 
-    private <S extends Model<S>> CheckRequest ofObject(Model<?> any, OptionHints hints) {
+    private <S extends Model<S>> SelectedChecker ofObject(Model<?> any, WeakerGuaranteeHints hints) {
         KeyBy keys = hints.keys();
         @SuppressWarnings("unchecked") // every model S implements Model<S>
         S model = (S) any;
@@ -296,7 +298,7 @@ record CheckOptions(
                             + "); to check gets and puts as a register, use --model register"
                             + (keys.equals(KeyBy.NONE) ? "" : " --key-by " + keys.name())
                             + " --function get=read --function put=write (or set=write)")
-                    : OptionValues.unknown(CONSISTENCY, "consistency model", level, known);
+                    : OptionValueParser.unknown(CONSISTENCY, "consistency model", level, known);
         }
         if (!level.equals(LINEARIZABLE) && !algorithm.equals(Algorithm.AUTO)) {
             throw new IllegalArgumentException(
@@ -304,19 +306,19 @@ record CheckOptions(
         }
         UsageHints usage = UsageHints.of(model, keys).and(hints);
         if (any instanceof Register each && SessionPromises.names().contains(level)) {
-            return CheckRequest.of(SessionPromises.named(level, each, keys).orElseThrow(), usage);
+            return SelectedChecker.of(SessionPromises.named(level, each, keys).orElseThrow(), usage);
         }
         if (regularity.isPresent() && level.equals(Regularity.NAME)) {
             Regularity<?> eachRead = regularity.get().keyBy(keys);
-            return new CheckRequest((within, early) -> eachRead.budget(within), null, usage);
+            return new SelectedChecker((within, early) -> eachRead.budget(within), null, usage);
         }
         if (level.equals(SEQUENTIAL)) {
-            return new CheckRequest(
+            return new SelectedChecker(
                     (within, early) -> Sequential.of(model).keyBy(keys).budget(within), null, usage);
         }
         Linearizability<S> linearizability =
                 Linearizability.of(model).keyBy(keys).algorithm(algorithm);
-        return new CheckRequest(
+        return new SelectedChecker(
                 (within, early) ->
                         linearizability.withoutStaleReadCount().budget(within).early(early),
                 within -> Explainer.of(model).checker(linearizability.budget(within)),

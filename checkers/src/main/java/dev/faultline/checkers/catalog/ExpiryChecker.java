@@ -46,8 +46,8 @@ record ExpiryChecker(Checker lasting, History plain, Checker expiring) implement
     }
 
     /** Combines a request in which values never expire with one in which they may. */
-    static CheckRequest of(CheckRequest lasting, CheckRequest expiring, UsageHints hints, History read) {
-        return new CheckRequest(
+    static SelectedChecker of(SelectedChecker lasting, SelectedChecker expiring, UsageHints hints, History read) {
+        return new SelectedChecker(
                         (budget, early) -> new ExpiryChecker(
                                 lasting.checker().apply(budget, premature -> {}),
                                 lasting.subject(read),

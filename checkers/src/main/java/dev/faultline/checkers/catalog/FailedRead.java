@@ -62,13 +62,13 @@ record FailedRead(Operation call, String error) {
 
     /** Returns the history in which a dequeue of a value such as {@code []} found nothing, unless a client enqueued that value. */
     static History withEmptyResults(History history) {
-        if (Collections.disjoint(UncheckedResults.PUTS, Functions.judged(history))) {
+        if (Collections.disjoint(UncheckedResultCaveats.PUTS, Functions.judged(history))) {
             return history;
         }
         Set<Object> empty = new HashSet<>(List.of(List.of(), Map.of(), "", false, "empty", Keyword.of("empty")));
         List<Operation> takes = new ArrayList<>();
         for (Operation call : history.operations()) {
-            if (UncheckedResults.PUTS.contains(call.function())) {
+            if (UncheckedResultCaveats.PUTS.contains(call.function())) {
                 empty.remove(
                         call.argument() instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : call.argument());
             } else if (call.isOk() && readsQueue(call.function()) && empty.contains(result(call))) {

@@ -38,7 +38,7 @@ record MaelstromWorkload(String workload, String model, Map<String, String> opti
      * @throws IllegalArgumentException if the user named no level, and the run specified several or its level is
      *     unknown
      */
-    CheckRequest request(CheckOptions given, History history) {
+    SelectedChecker request(CheckOptions given, History history) {
         if (given.consistency() == null && levels.isEmpty() && workload.startsWith("txn-")) {
             throw new IllegalArgumentException(
                     "no jepsen.log says which consistency model this Maelstrom run used; select one with"
@@ -59,11 +59,11 @@ record MaelstromWorkload(String workload, String model, Map<String, String> opti
                 (name, value) -> taken.append(" -o ").append(name).append('=').append(value));
         CheckOptions merged = new CheckOptions(
                 level, given.algorithm(), keys, given.nilReads(), given.initial(), all, given.nilReadsGiven());
-        CheckRequest request = merged.about(model, history);
+        SelectedChecker request = merged.about(model, history);
         if (model.equals(ModelCheck.RW_REGISTER) && given.initial() == null) {
             // Without this assumption, which Maelstrom makes too, no write cycle can be found at the weak levels.
             Isolation isolation = Isolation.named(String.valueOf(level)).orElse(Isolation.SERIALIZABLE);
-            request = CheckRequest.of(
+            request = SelectedChecker.of(
                     new RwRegisterChecker().at(isolation).assuming(KeyOrder.WRITES_FOLLOW_READS), request.hints());
             taken.append(", assuming that a transaction's writes follow its reads");
         }

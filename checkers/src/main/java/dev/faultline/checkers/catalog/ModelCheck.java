@@ -5,7 +5,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Origin;
 import dev.faultline.checkers.history.Replacements;
-import dev.faultline.checkers.internal.EmptyReads;
+import dev.faultline.checkers.internal.AllReadsEmptyDetector;
 import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.internal.OperationCopies;
 import dev.faultline.checkers.linear.Algorithm;
@@ -118,11 +118,17 @@ public final class ModelCheck implements FindingChecker {
         History history = FailedRead.withEmptyResults(FailedRead.withDeclaredAnswers(inLowerCase(recorded)));
         try {
             return new PreparedCheck(
-                    request(history, workload), history, new EmptyReads(options.initialValue()), options.keyBy());
+                    request(history, workload),
+                    history,
+                    new AllReadsEmptyDetector(options.initialValue()),
+                    options.keyBy());
         } catch (IllegalArgumentException e) {
             Verdict unknown = Verdict.unknown(String.valueOf(e.getMessage()));
             return new PreparedCheck(
-                    CheckRequest.of(any -> unknown, UsageHints.NONE), history, new EmptyReads(null), null);
+                    SelectedChecker.of(any -> unknown, UsageHints.NONE),
+                    history,
+                    new AllReadsEmptyDetector(null),
+                    null);
         }
     }
 
@@ -137,7 +143,7 @@ public final class ModelCheck implements FindingChecker {
         return Replacements.in(history, renamed);
     }
 
-    private CheckRequest request(History history, @Nullable MaelstromWorkload workload) {
+    private SelectedChecker request(History history, @Nullable MaelstromWorkload workload) {
         if (history.origin().format() == Origin.Format.PLUME) {
             return new ModelDetection(options).plume(model, history);
         }

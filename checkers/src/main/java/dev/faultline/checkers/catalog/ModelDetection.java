@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Selects the check from the content or format of a history. */
 record ModelDetection(CheckOptions given) {
     /** Selects the check for the model that is detected from the history. */
-    CheckRequest detected(History history) {
+    SelectedChecker detected(History history) {
         Optional<Likeness> likeness = likeness(history);
         if (likeness.isEmpty()) {
             return undetected(history);
@@ -39,7 +39,7 @@ record ModelDetection(CheckOptions given) {
     }
 
     /** The check of every guarantee that applies to the history. */
-    CheckRequest all(History history) {
+    SelectedChecker all(History history) {
         Optional<Likeness> likeness = likeness(history);
         if (likeness.isEmpty()) {
             return undetected(history);
@@ -51,8 +51,8 @@ record ModelDetection(CheckOptions given) {
         if (single || like.model().equals(ModelCheck.RANGES)) {
             return detected(history); // only one guarantee of this model is checked
         }
-        Function<NilReads, CheckRequest> all =
-                nil -> CheckRequest.of(new WhatHolds(Promises.of(nil.model(), keys, nil.observed())), UsageHints.NONE);
+        Function<NilReadMeaning, SelectedChecker> all = nil ->
+                SelectedChecker.of(new WhatHolds(Promises.of(nil.model(), keys, nil.observed())), UsageHints.NONE);
         return given.about(like.model(), keys, history, all).takenFor(describe(like, keys));
     }
 
@@ -62,18 +62,18 @@ record ModelDetection(CheckOptions given) {
                 + (like.others().isEmpty() ? "" : "; also possible: " + String.join(", ", like.others()));
     }
 
-    private CheckRequest undetected(History history) {
+    private SelectedChecker undetected(History history) {
         String functions = Functions.judged(history).stream().limit(8).collect(Collectors.joining(", "));
         Verdict unknown = functions.isEmpty()
                 ? Substance.check(any -> Verdict.valid(), history)
                 : Verdict.unknown("no model supports all of " + functions
                         + "; --model selects one, --function NAME=FUNCTION renames a function (such as get=read or"
                         + " incr=increment), --ignore leaves processes out");
-        return CheckRequest.of(any -> unknown, UsageHints.NONE);
+        return SelectedChecker.of(any -> unknown, UsageHints.NONE);
     }
 
     /** Plume's format has transactions on registers, and no order between sessions that a check could rely on. */
-    CheckRequest plume(@Nullable String model, History history) {
+    SelectedChecker plume(@Nullable String model, History history) {
         String level = Optional.ofNullable(given.consistency())
                 .flatMap(Isolation::named)
                 .map(Isolation::word)
@@ -88,7 +88,7 @@ record ModelDetection(CheckOptions given) {
             throw new IllegalArgumentException(
                     "--initial: in Plume's format every key begins at 0, which is read as nil; remove the option");
         }
-        CheckRequest request = given.about(ModelCheck.RW_REGISTER, history);
+        SelectedChecker request = given.about(ModelCheck.RW_REGISTER, history);
         return model == null ? request.takenFor(ModelCheck.RW_REGISTER) : request;
     }
 }

@@ -3,7 +3,7 @@ package dev.faultline.checkers.catalog;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.HistoryFormatException;
 import dev.faultline.checkers.history.Symbol;
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.model.Model;
 import dev.faultline.checkers.model.Models;
@@ -40,7 +40,7 @@ record ModelOptions(String name, @Nullable String initial, String nilReads, Map<
 
     /** Whether {@link #nilReads} says that a read of nil found no value. */
     boolean nilFound() {
-        return OptionValues.lookUp(
+        return OptionValueParser.lookUp(
                 NIL_READS, "meaning of a read of nil", nilReads, Map.of("nothing", false, "initial", true));
     }
 
@@ -60,7 +60,7 @@ record ModelOptions(String name, @Nullable String initial, String nilReads, Map<
     private static void requireOption(String option, String value) {
         Map<String, String> checkers = new TreeMap<>(Map.of(OWNER, "owner-mutex"));
         NamedCheckers.names().forEach(name -> NamedCheckers.options(name).forEach(known -> checkers.put(known, name)));
-        String name = OptionValues.lookUp("--option", "option of any model", option, checkers);
+        String name = OptionValueParser.lookUp("--option", "option of any model", option, checkers);
         if (NamedCheckers.named(name, Map.of(option, value), KeyBy.NONE, false) == null) {
             new ModelOptions(name, null, "nothing", Map.of(option, value)).model();
         }
@@ -76,7 +76,8 @@ record ModelOptions(String name, @Nullable String initial, String nilReads, Map<
      * @param nilObserved whether a read of nil found no value, according to the user or to the history's format
      */
     Model<?> model(boolean nilObserved) {
-        Model<?> named = Models.named(name).orElseThrow(() -> OptionValues.unknown("--model", "model", name, names()));
+        Model<?> named =
+                Models.named(name).orElseThrow(() -> OptionValueParser.unknown("--model", "model", name, names()));
         boolean found = nilFound();
         Optional<Model<?>> lock = Models.ownedByValue(name);
         NamedCheckers.requireKnown(name, options(name), options);
@@ -85,7 +86,7 @@ record ModelOptions(String name, @Nullable String initial, String nilReads, Map<
                 throw new IllegalArgumentException((initial != null ? "--initial" : NIL_READS) + ": --model " + name
                         + " always starts as a free lock; remove the option");
             }
-            boolean inValue = OptionValues.lookUp(
+            boolean inValue = OptionValueParser.lookUp(
                     "--option owner", "owner location", options.get(OWNER), Map.of("process", false, "value", true));
             return inValue ? lock.orElseThrow() : named;
         }
@@ -93,9 +94,9 @@ record ModelOptions(String name, @Nullable String initial, String nilReads, Map<
         if (initial != null) {
             return beginning(empty, initial, found);
         }
-        if (found && !NilReads.concern(name)) {
+        if (found && !NilReadMeaning.concern(name)) {
             throw new IllegalArgumentException("--nil-reads: initial applies only to --model "
-                    + String.join(", ", NilReads.models()) + ", not " + name);
+                    + String.join(", ", NilReadMeaning.models()) + ", not " + name);
         }
         return empty;
     }

@@ -16,7 +16,7 @@ import dev.faultline.checkers.eventual.LogAnomaly;
 import dev.faultline.checkers.eventual.LogChecker;
 import dev.faultline.checkers.eventual.StalenessChecker;
 import dev.faultline.checkers.files.FilesChecker;
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.checkers.internal.access.AccessChecker;
 import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
 import dev.faultline.checkers.internal.atomic.IndexChecker;
@@ -103,7 +103,7 @@ final class NamedCheckers {
                 String settling = given.options.get("settling");
                 return settling == null
                         ? checker
-                        : checker.settlingNanos(OptionValues.positiveNanos(OPTION + " settling", settling));
+                        : checker.settlingNanos(OptionValueParser.positiveNanos(OPTION + " settling", settling));
             })),
             Map.entry("log", Registration.of(Set.of("allowing", "subscribers-stay"), given -> {
                 LogChecker checker = new LogChecker().allowing(given.anomalies("allowing"));
@@ -155,11 +155,12 @@ final class NamedCheckers {
         boolean isSo(String option) {
             String value = options.get(option);
             return value != null
-                    && OptionValues.lookUp(OPTION + " " + option, "value", value, Map.of("yes", true, "no", false));
+                    && OptionValueParser.lookUp(
+                            OPTION + " " + option, "value", value, Map.of("yes", true, "no", false));
         }
 
         boolean wantsEveryFinalRead() {
-            return OptionValues.lookUp(
+            return OptionValueParser.lookUp(
                     OPTION + " final-reads",
                     "value",
                     options.getOrDefault("final-reads", "marked"),
@@ -167,7 +168,7 @@ final class NamedCheckers {
         }
 
         boolean wantsFinalReadsOnly() {
-            return OptionValues.lookUp(
+            return OptionValueParser.lookUp(
                     OPTION + " reads",
                     "value",
                     options.getOrDefault("reads", "every"),
@@ -175,7 +176,7 @@ final class NamedCheckers {
         }
 
         boolean wantsNodeScope() {
-            return OptionValues.lookUp(
+            return OptionValueParser.lookUp(
                     OPTION + " scope",
                     "value",
                     options.getOrDefault("scope", "cluster"),
@@ -193,8 +194,8 @@ final class NamedCheckers {
         LogAnomaly[] anomalies(String option) {
             Map<String, LogAnomaly> known =
                     Arrays.stream(LogAnomaly.values()).collect(Collectors.toMap(LogAnomaly::word, Function.identity()));
-            return OptionValues.list(options.getOrDefault(option, "")).stream()
-                    .map(word -> OptionValues.lookUp(OPTION + " " + option, "anomaly", word, known))
+            return OptionValueParser.list(options.getOrDefault(option, "")).stream()
+                    .map(word -> OptionValueParser.lookUp(OPTION + " " + option, "anomaly", word, known))
                     .toArray(LogAnomaly[]::new);
         }
 
@@ -270,7 +271,7 @@ final class NamedCheckers {
                         throw new IllegalArgumentException(
                                 OPTION + ": --model " + name + " has no options; leave out " + option);
                     }
-                    throw OptionValues.unknown(OPTION, "option of --model " + name, option, known);
+                    throw OptionValueParser.unknown(OPTION, "option of --model " + name, option, known);
                 });
     }
 }

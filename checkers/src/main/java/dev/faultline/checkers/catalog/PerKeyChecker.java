@@ -1,6 +1,6 @@
 package dev.faultline.checkers.catalog;
 
-import dev.faultline.checkers.explain.internal.WitnessEvidence;
+import dev.faultline.checkers.explain.internal.WitnessToEvidence;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.EventType;
@@ -136,7 +136,7 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements FindingChecker {
 
         @Override
         public List<Evidence> evidence() {
-            return WitnessEvidence.of(witness);
+            return WitnessToEvidence.of(witness);
         }
 
         @Override

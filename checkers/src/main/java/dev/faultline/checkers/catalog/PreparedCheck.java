@@ -2,7 +2,7 @@ package dev.faultline.checkers.catalog;
 
 import dev.faultline.checkers.explain.Explainer;
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.internal.EmptyReads;
+import dev.faultline.checkers.internal.AllReadsEmptyDetector;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.model.Model;
@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link ModelCheck} that is bound to one history. It adds budgets, explanations and hints. */
 public final class PreparedCheck {
-    private final CheckRequest request;
+    private final SelectedChecker request;
     private final History history;
-    private final EmptyReads emptyReads;
+    private final AllReadsEmptyDetector emptyReads;
     private final @Nullable KeyBy givenKeys;
 
-    PreparedCheck(CheckRequest request, History recorded, EmptyReads emptyReads, @Nullable KeyBy givenKeys) {
+    PreparedCheck(
+            SelectedChecker request, History recorded, AllReadsEmptyDetector emptyReads, @Nullable KeyBy givenKeys) {
         this.givenKeys = givenKeys;
         this.emptyReads = emptyReads;
         this.request = request;
@@ -63,7 +64,8 @@ public final class PreparedCheck {
                 && (unknown.kind() == Unknown.Kind.NOTHING_TESTED || unknown.kind() == Unknown.Kind.NO_FINAL_READ);
         Model<?> model = request.hints().model();
         return finding.verdict() instanceof Valid || showsTooLittle
-                ? new UncheckedResults(history, givenKeys).qualify(finding, model != null && model.observesFailures())
+                ? new UncheckedResultCaveats(history, givenKeys)
+                        .qualify(finding, model != null && model.observesFailures())
                 : finding;
     }
 

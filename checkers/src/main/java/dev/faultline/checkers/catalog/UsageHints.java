@@ -57,7 +57,7 @@ record UsageHints(@Nullable Model<?> model, KeyBy keyBy, Source other) {
     }
 
     /** Adds hints that apply when there is no other. */
-    UsageHints and(OptionHints more) {
+    UsageHints and(WeakerGuaranteeHints more) {
         return new UsageHints(
                 model,
                 keyBy,

@@ -114,7 +114,7 @@ final class CausalReverseSearch {
      */
     static CausalReverseSearch ofElements(Operations operations) {
         CausalReverseSearch reverses = new CausalReverseSearch(operations);
-        ElementNumbers numbers = new ElementNumbers();
+        ElementInterner numbers = new ElementInterner();
         IntArrayList keys = new IntArrayList();
         IntArrayList acknowledged = new IntArrayList();
         IntArrayList answered = new IntArrayList();
@@ -150,7 +150,7 @@ final class CausalReverseSearch {
      * @param acknowledged by element: its first acknowledged write
      */
     private void checkRead(
-            ElementNumbers numbers, IntArrayList keys, IntArrayList acknowledged, IntArrayList answered) {
+            ElementInterner numbers, IntArrayList keys, IntArrayList acknowledged, IntArrayList answered) {
         long[] byEnd = new long[numbers.size()];
         Arrays.setAll(byEnd, element -> (long) operations.completed()[acknowledged.getInt(element)] << 32 | element);
         Arrays.sort(byEnd);

@@ -165,8 +165,8 @@ public final class CounterBoundsChecker implements FindingChecker {
 
         private boolean isChecked(int read) {
             return !finalOnly
-                    || FinalReads.isMarked(history, operations.invoked()[read])
-                    || FinalReads.isMarked(history, operations.completed()[read]);
+                    || SetFinalReadCheck.isMarked(history, operations.invoked()[read])
+                    || SetFinalReadCheck.isMarked(history, operations.completed()[read]);
         }
 
         private @Nullable Object value(int number) {

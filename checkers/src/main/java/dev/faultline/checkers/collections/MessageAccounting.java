@@ -31,7 +31,7 @@ final class MessageAccounting {
     /** Whether a message leaves the queue only after the history records its delivery. */
     private final boolean keepsUntilAck;
 
-    private final ElementNumbers numbers = new ElementNumbers();
+    private final ElementInterner numbers = new ElementInterner();
     private final IntArrayList enqueueOps = new IntArrayList();
     private final DeliveryMatching deliveries;
     private final Map<Integer, Operation> receivers = new HashMap<>();

@@ -7,7 +7,7 @@ import it.unimi.dsi.fastutil.ints.IntList;
 
 /** The elements of a set that some read of a group lacks, although they were known to be present when it began. */
 final class MissingElements {
-    private final SetTimelines set;
+    private final ElementTimelines set;
     private final IntList group;
     private final IntList elements = new IntArrayList();
 
@@ -20,7 +20,7 @@ final class MissingElements {
      * @param group the reads, latest invocation first
      * @param wanted the elements to look for, each of which was known to be present at some time
      */
-    MissingElements(SetTimelines set, IntList group, IntList wanted) {
+    MissingElements(ElementTimelines set, IntList group, IntList wanted) {
         this.set = set;
         this.group = group;
         this.run = wanted.isEmpty() ? new int[0] : runs(set, group);
@@ -31,7 +31,7 @@ final class MissingElements {
         }
     }
 
-    private static int[] runs(SetTimelines set, IntList group) {
+    private static int[] runs(ElementTimelines set, IntList group) {
         int[] run = new int[set.size()];
         for (int place = 0; place < group.size(); place++) {
             int before = place;

@@ -24,7 +24,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that replicas agree at the end of a history, for any kind of data. For each key it compares the {@linkplain LastReads last
+ * Checks that replicas agree at the end of a history, for any kind of data. For each key it compares the {@linkplain LastReadsByNode last
  * answers} of all nodes among the reads that began after a given event. It does not check that the value on which they agree is correct.
  *
  * <p>UNKNOWN if no such read succeeded. The time is linear in the size of the values that were read.
@@ -87,7 +87,7 @@ public final class ReplicaChecker implements Checker {
         List<Difference> differences = new ArrayList<>();
         byKey.forEach((key, answers) -> {
             Map<@Nullable Object, List<Answer>> byValue = new LinkedHashMap<>();
-            for (Answer answer : LastReads.of(answers, Answer::read)) {
+            for (Answer answer : LastReadsByNode.of(answers, Answer::read)) {
                 byValue.computeIfAbsent(answer.value, any -> new ArrayList<>()).add(answer);
             }
             if (byValue.size() > 1) {
@@ -97,7 +97,7 @@ public final class ReplicaChecker implements Checker {
                         key,
                         groups.get(0).get(0),
                         groups.get(groups.size() - 1).get(0),
-                        LastReads.of(answers, Answer::read)));
+                        LastReadsByNode.of(answers, Answer::read)));
             }
         });
         return differences.isEmpty() ? Verdict.valid() : Verdict.invalid(witness(differences));

@@ -158,13 +158,13 @@ public final class SetChecker implements FindingChecker, TellsLosses {
         if (!contents.lost.isEmpty() || !unexpected.isEmpty()) {
             return new Finding(name(), Verdict.invalid(witness), details);
         }
-        Optional<Witness> duplicates = duplicatesAllowed ? Optional.empty() : Duplicates.in(contents.reads);
+        Optional<Witness> duplicates = duplicatesAllowed ? Optional.empty() : DuplicateElementFinder.in(contents.reads);
         if (duplicates.isPresent()) {
             return new Finding(name(), Verdict.invalid(duplicates.get()), details);
         }
         if (rule.compareTo(Rule.FRESH) >= 0) {
             Optional<Witness> stale =
-                    StaleReads.first(contents.acknowledged, contents.reads, rule == Rule.LINEARIZABLE);
+                    StaleSetReadFinder.first(contents.acknowledged, contents.reads, rule == Rule.LINEARIZABLE);
             if (stale.isPresent()) {
                 return new Finding(name(), Verdict.invalid(stale.get()), details);
             }
@@ -232,7 +232,7 @@ public final class SetChecker implements FindingChecker, TellsLosses {
             List<Operation> late = reads.stream()
                     .filter(read -> read.invokedRank() > lastAcknowledged)
                     .toList();
-            this.finals = rule == Rule.LAST ? LastReads.of(late, read -> read) : late;
+            this.finals = rule == Rule.LAST ? LastReadsByNode.of(late, read -> read) : late;
         }
 
         static Contents of(List<Operation> operations, Rule rule) {

@@ -1,6 +1,6 @@
 package dev.faultline.checkers.collections;
 
-import dev.faultline.checkers.collections.SetTimelines.Fate;
+import dev.faultline.checkers.collections.ElementTimelines.Fate;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
@@ -120,17 +120,17 @@ public final class SetFullChecker implements FindingChecker, TellsLosses {
 
     /** The elements, grouped by their classification. */
     private static final class Classification {
-        private final SetTimelines set;
+        private final ElementTimelines set;
         private final Map<Fate, IntArrayList> byFate = new EnumMap<>(Fate.class);
         private final IntArrayList duplicated = new IntArrayList();
         private final boolean duplicatesAllowed;
-        private final FinalReads finals;
+        private final SetFinalReadCheck finals;
         private int acknowledged;
         private int recovered;
 
         Classification(History history, boolean every, boolean duplicatesAllowed) {
             this.duplicatesAllowed = duplicatesAllowed;
-            this.set = SetTimelines.of(history);
+            this.set = ElementTimelines.of(history);
             for (Fate fate : Fate.values()) {
                 byFate.put(fate, new IntArrayList());
             }
@@ -142,7 +142,7 @@ public final class SetFullChecker implements FindingChecker, TellsLosses {
                 acknowledged += set.isAcknowledged(element) ? 1 : 0;
                 recovered += !set.isAcknowledged(element) && set.seenBy(element) >= 0 ? 1 : 0;
             }
-            this.finals = new FinalReads(history, set, new IntArrayList(of(Fate.STALE)), every);
+            this.finals = new SetFinalReadCheck(history, set, new IntArrayList(of(Fate.STALE)), every);
             of(Fate.STALE).removeAll(new IntOpenHashSet(finals.missing().elements()));
         }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param stale the stale elements that count as violations; empty if staleness is allowed
  */
 record SetFullWitness(
-        SetTimelines set, int known, IntList lost, MissingElements missing, IntList duplicated, IntList stale)
+        ElementTimelines set, int known, IntList lost, MissingElements missing, IntList duplicated, IntList stale)
         implements Witness, Evidence.Source {
     private static final int SHOWN_MAX = 3;
 
@@ -84,7 +84,7 @@ record SetFullWitness(
                     + ExplanationFormat.at(" at ", read.completedAt()));
         });
         if (!duplicated.isEmpty() && lost.isEmpty() && set.unexpected().isEmpty()) {
-            lines.add(Duplicates.ADVICE);
+            lines.add(DuplicateElementFinder.ADVICE);
         }
         set.unexpected().entrySet().stream().limit(SHOWN_MAX).forEach(unexpected -> {
             Operation read = set.operation(unexpected.getValue());
@@ -127,7 +127,7 @@ record SetFullWitness(
     }
 
     /** Describes when an element became known, which read missed it, and which read saw it again. */
-    static String staleness(SetTimelines set, int element) {
+    static String staleness(ElementTimelines set, int element) {
         Operation missed = set.operation(set.missedBy(element));
         return known(set, element) + "; " + ExplanationFormat.who(missed) + " read without it"
                 + ExplanationFormat.at(" from ", missed.invokedAt())
@@ -136,7 +136,7 @@ record SetFullWitness(
     }
 
     /** Describes when the element became known to be present. */
-    private static String known(SetTimelines set, int element) {
+    private static String known(ElementTimelines set, int element) {
         Operation add = set.add(element);
         int known = set.knownBy(element);
         boolean acknowledged = set.operation(known).invokedRank() == add.invokedRank();
@@ -146,7 +146,7 @@ record SetFullWitness(
                         : ", first seen by " + ended(set, known));
     }
 
-    private static String ended(SetTimelines set, int op) {
+    private static String ended(ElementTimelines set, int op) {
         Operation operation = set.operation(op);
         return ExplanationFormat.who(operation) + ExplanationFormat.at(" at ", operation.completedAt());
     }

@@ -74,7 +74,7 @@ public final class WindowChecker implements FindingChecker, TellsLosses {
     public Optional<Losses> losses(History history) {
         try {
             return compare(history)
-                    .map(WindowComparison::losses)
+                    .map(WindowSumCheck::losses)
                     .filter(losses -> !losses.told().isEmpty());
         } catch (MalformedOperation e) {
             return Optional.empty();
@@ -85,11 +85,11 @@ public final class WindowChecker implements FindingChecker, TellsLosses {
         return new Finding(name(), kind.because(cause), Map.of());
     }
 
-    private Optional<WindowComparison> compare(History history) {
+    private Optional<WindowSumCheck> compare(History history) {
         List<Operation> operations = history.judged();
         return operations.stream()
                 .filter(operation -> operation.isOk() && operation.function().equals("replay"))
                 .max(Comparator.comparingInt(Operation::invokedRank))
-                .map(replay -> new WindowComparison(operations, replay, widthSeconds));
+                .map(replay -> new WindowSumCheck(operations, replay, widthSeconds));
     }
 }

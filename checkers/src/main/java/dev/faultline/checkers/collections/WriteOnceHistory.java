@@ -21,7 +21,7 @@ final class WriteOnceHistory {
     private static final Set<String> FUNCTIONS = Set.of("read", "write", "txn", "");
 
     final Operations operations;
-    private final ElementNumbers keys = new ElementNumbers();
+    private final ElementInterner keys = new ElementInterner();
 
     /** By key: the operation that wrote it, and the value. */
     private final IntArrayList writers = new IntArrayList();

@@ -136,9 +136,9 @@ public final class LogChecker implements FindingChecker, TellsLosses {
         }
         LogViolations breaches = new LogViolations();
         LogReconstruction logs = LogReconstruction.of(operations, breaches);
-        ConsumerPositions consumers =
-                ConsumerPositions.follow(history, logs, breaches, demands.contains(Demand.SUBSCRIBERS_STAY));
-        LostMessages lost = new LostMessages(
+        ConsumerPositionCheck consumers =
+                ConsumerPositionCheck.follow(history, logs, breaches, demands.contains(Demand.SUBSCRIBERS_STAY));
+        LostMessageFinder lost = new LostMessageFinder(
                 history,
                 demands.contains(Demand.KEEPS_UNTIL_TOLD) ? new IntArrayList() : consumers.abandoned(),
                 breaches);
@@ -154,7 +154,7 @@ public final class LogChecker implements FindingChecker, TellsLosses {
             details.put(anomaly.word(), breaches.count(anomaly));
         }
         details.put("skips and steps back under subscribe", consumers.excused());
-        UnseenMessages unseen = new UnseenMessages(operations, logs, consumers.drained());
+        UnpolledMessageCounter unseen = new UnpolledMessageCounter(operations, logs, consumers.drained());
         // If lost writes are allowed, so are unseen messages at the end of a log.
         boolean mayLose = allowed.contains(LogAnomaly.LOST_WRITE);
         Verdict verdict = verdict(

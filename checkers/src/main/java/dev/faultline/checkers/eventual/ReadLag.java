@@ -26,7 +26,7 @@ record ReadLag(ValueClusters clusters, KAtomicityBounds versions, int[] worst) {
             return Verdict.valid();
         }
         return versions.least() > allowed
-                ? Verdict.invalid(LagWitness.of(key, versions, allowed, clusters, worst))
+                ? Verdict.invalid(KAtomicityWitness.of(key, versions, allowed, clusters, worst))
                 : Unknown.Kind.LIMIT.because(WitnessPhrases.ofKey(key) + "reads return one of the latest " + versions
                         + " values, and the search for the exact number reached its step limit");
     }

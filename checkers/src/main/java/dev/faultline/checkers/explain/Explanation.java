@@ -1,6 +1,6 @@
 package dev.faultline.checkers.explain;
 
-import dev.faultline.checkers.explain.internal.Json;
+import dev.faultline.checkers.explain.internal.JsonPrinter;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
 import java.util.ArrayList;
@@ -106,12 +106,12 @@ public record Explanation(
 
     /** {@link #toData} as JSON on one line. */
     public String json() {
-        return Json.print(toData());
+        return JsonPrinter.print(toData());
     }
 
     /** {@link #toData} as EDN on one line, its keys as keywords in Clojure's manner, such as {@code :final-paths}. */
     public String edn() {
-        return EdnData.print(toData());
+        return EdnKeywordConverter.print(toData());
     }
 
     /** The explanation in a few lines. */

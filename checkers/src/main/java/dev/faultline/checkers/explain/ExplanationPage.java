@@ -6,7 +6,7 @@ import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Fold;
 import dev.faultline.checkers.explain.internal.Picture.Line;
 import dev.faultline.checkers.explain.internal.PictureHtml;
-import dev.faultline.checkers.explain.internal.PictureText;
+import dev.faultline.checkers.explain.internal.PictureTextFormat;
 import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.internal.Evidence;
@@ -70,7 +70,7 @@ public final class ExplanationPage {
         List<Line> lines = new ArrayList<>();
         if (path.skipped() > 0) {
             lines.add(Line.of(
-                    "State after " + PictureText.count(path.skipped(), "operation") + ": " + path.stateBefore()));
+                    "State after " + PictureTextFormat.count(path.skipped(), "operation") + ": " + path.stateBefore()));
         }
         path.placed()
                 .forEach(step -> lines.add(

@@ -1,6 +1,6 @@
 package dev.faultline.checkers.explain;
 
-import dev.faultline.checkers.explain.internal.Pictures;
+import dev.faultline.checkers.explain.internal.PictureSelector;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.List;
 
@@ -15,6 +15,6 @@ public final class WitnessPage {
      * @param recorded the number of operations in the history
      */
     public static String html(String name, Witness witness, int recorded) {
-        return Pictures.page(name, witness, List.of(), recorded);
+        return PictureSelector.page(name, witness, List.of(), recorded);
     }
 }

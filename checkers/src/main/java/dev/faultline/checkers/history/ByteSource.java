@@ -251,8 +251,8 @@ final class ByteSource {
 
     /** Describes what was expected instead of an invalid token. */
     static String wanted(String word) {
-        boolean isTooLong = word.length() > EdnAtoms.DIGITS_MAX && word.matches("[-+]?[0-9][-+.0-9eEMN]*");
-        return (isTooLong ? "a number of at most " + EdnAtoms.DIGITS_MAX + " digits" : "a value") + ", not "
+        boolean isTooLong = word.length() > EdnAtomParser.DIGITS_MAX && word.matches("[-+]?[0-9][-+.0-9eEMN]*");
+        return (isTooLong ? "a number of at most " + EdnAtomParser.DIGITS_MAX + " digits" : "a value") + ", not "
                 + Edn.print(shown(word));
     }
 

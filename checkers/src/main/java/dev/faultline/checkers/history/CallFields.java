@@ -87,10 +87,10 @@ final class CallFields {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             FieldRole part = FieldRole.of(entry.getKey());
             Object value = entry.getValue();
-            starts |= part == FieldRole.START && (value == null || CallTimes.isTime(value));
+            starts |= part == FieldRole.START && (value == null || TimestampNormalizer.isTime(value));
             ends |= (part == FieldRole.END || part == FieldRole.RETURN || part == FieldRole.DURATION)
-                    && (value == null || CallTimes.isTime(value));
-            timed |= part == FieldRole.TIME && CallTimes.isTime(value);
+                    && (value == null || TimestampNormalizer.isTime(value));
+            timed |= part == FieldRole.TIME && TimestampNormalizer.isTime(value);
             lasts |= part == FieldRole.DURATION;
             // The reader rejects such a time later, with a message about the time.
             startsAtText |= part == FieldRole.START
@@ -201,7 +201,8 @@ final class CallFields {
                             ? FieldRole.STATUS
                             : FieldRole.FUNCTION,
                     field);
-        } else if (lacksEnd && (CallTimes.isTime(value) || (value == null && field.name.part() == FieldRole.RETURN))) {
+        } else if (lacksEnd
+                && (TimestampNormalizer.isTime(value) || (value == null && field.name.part() == FieldRole.RETURN))) {
             put(FieldRole.END, field);
         } else {
             add(FieldRole.RESULT, field);

@@ -35,15 +35,15 @@ final class CallRecordConverter {
 
     private final HistoryBuilder builder;
     private final Spelling spelling;
-    private final RecordingConventions habits;
+    private final ConventionInference habits;
     private final List<Wrapped> wrapped = new ArrayList<>();
-    private final Map<Integer, CallRecord> unclear = new LinkedHashMap<>();
+    private final Map<Integer, CallInterpreter> unclear = new LinkedHashMap<>();
     private final BitSet keyless = new BitSet();
 
     /** The names of the ignored fields, each with the first call that has it. */
     private final Map<String, Integer> ignored = new LinkedHashMap<>();
 
-    private final CallTimes times = new CallTimes();
+    private final TimestampNormalizer times = new TimestampNormalizer();
     private final IntArrayList processes = new IntArrayList();
     private final IntArrayList functions = new IntArrayList();
     private final IntArrayList arguments = new IntArrayList();
@@ -70,7 +70,7 @@ final class CallRecordConverter {
     CallRecordConverter(HistoryBuilder builder, Spelling spelling) {
         this.builder = builder;
         this.spelling = spelling;
-        this.habits = new RecordingConventions(spelling);
+        this.habits = new ConventionInference(spelling);
     }
 
     Origin origin() {
@@ -90,7 +90,7 @@ final class CallRecordConverter {
      * @throws IllegalArgumentException saying what was expected of the map
      */
     void add(Map<?, ?> map, long line, long column) {
-        CallRecord call = new CallRecord(map, spelling, Set.of());
+        CallInterpreter call = new CallInterpreter(map, spelling, Set.of());
         String function = call.function();
         Object start = call.fields().get(FieldRole.START);
         if (start == null) {
@@ -127,7 +127,7 @@ final class CallRecordConverter {
     }
 
     /** Stores the parts of a call that depend on its result. */
-    private void interpret(int index, CallRecord call, boolean returned) {
+    private void interpret(int index, CallInterpreter call, boolean returned) {
         ProcessId process = builder.processes().id(processes.getInt(index));
         String function = call.function();
         Event invocation = new Event(-1, EventType.INVOKE, process, function, call.argument(), -1, null, call.extra());
@@ -157,7 +157,7 @@ final class CallRecordConverter {
     private void settle(String file) {
         unclear.forEach((call, record) -> {
             try {
-                RecordingConventions.Reading reading = habits.read(record, Outcome.values()[outcomes.getInt(call)]);
+                ConventionInference.Reading reading = habits.read(record, Outcome.values()[outcomes.getInt(call)]);
                 outcomes.set((int) call, reading.outcome().ordinal());
                 arguments.set((int) call, builder.values().of(Edn.normal(reading.asked())));
                 answered.set((int) call, builder.values().of(Edn.normal(reading.answered())));
@@ -197,7 +197,7 @@ final class CallRecordConverter {
     void emit(String file) {
         for (Wrapped record : wrapped) {
             try {
-                interpret(record.call, new CallRecord(record.map, spelling, habits.written()), record.returned);
+                interpret(record.call, new CallInterpreter(record.map, spelling, habits.written()), record.returned);
             } catch (IllegalArgumentException e) {
                 throw wrong(file, record.call, String.valueOf(e.getMessage()));
             }
@@ -240,7 +240,9 @@ final class CallRecordConverter {
         long first = Arrays.stream(all).min().orElse(0);
         for (int call = 0; call < starts.length; call++) {
             starts[call] = all[2 * call] - first;
-            ends[call] = all[2 * call + 1] == CallTimes.NONE ? CallTimes.NONE : all[2 * call + 1] - first;
+            ends[call] = all[2 * call + 1] == TimestampNormalizer.NONE
+                    ? TimestampNormalizer.NONE
+                    : all[2 * call + 1] - first;
             if (ends[call] < starts[call]) {
                 throw wrong(
                         file,
@@ -274,7 +276,7 @@ final class CallRecordConverter {
 
     /** Whether the call has neither a known outcome nor an end time. */
     private boolean isOpen(int call) {
-        return ends[call] == CallTimes.NONE && outcomes.getInt(call) == Outcome.INFO.ordinal();
+        return ends[call] == TimestampNormalizer.NONE && outcomes.getInt(call) == Outcome.INFO.ordinal();
     }
 
     private long time(int event) {
@@ -386,7 +388,7 @@ final class CallRecordConverter {
         int call = event >> 1;
         try {
             if ((event & 1) == 1) {
-                complete(call, ends[call] == CallTimes.NONE ? -1 : ends[call]);
+                complete(call, ends[call] == TimestampNormalizer.NONE ? -1 : ends[call]);
                 return;
             }
             emitted.add(call);

@@ -56,7 +56,7 @@ final class CallVocabulary {
 
     /** Whether the function is an update, so that its response is not an observed value. */
     static boolean isUpdate(String function) {
-        return CompletionCheck.isGiven(function) || OTHER_UPDATES.contains(function);
+        return CompletionMatchCheck.isGiven(function) || OTHER_UPDATES.contains(function);
     }
 
     /** The outcome that a status states; null for an unknown one, and for one that {@link #saysAbsent says absent}. */

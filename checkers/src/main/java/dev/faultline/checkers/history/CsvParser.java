@@ -298,8 +298,8 @@ final class CsvParser implements ValueParser {
             return cell;
         }
         if (NUMBER.matcher(cell).matches()) {
-            Object number = EdnAtoms.atom(cell);
-            if (number == EdnAtoms.NONE) {
+            Object number = EdnAtomParser.atom(cell);
+            if (number == EdnAtomParser.NONE) {
                 throw source.expected(line, column, ByteSource.wanted(cell));
             }
             if (number instanceof Double decimal && decimal.isInfinite()) {

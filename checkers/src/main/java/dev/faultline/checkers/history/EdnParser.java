@@ -79,7 +79,7 @@ final class EdnParser implements ValueParser {
             case '(' -> new EdnList(elements(')'));
             case '{' -> map();
             case '"' -> string();
-            case '\\' -> EdnAtoms.character(characterName(), source);
+            case '\\' -> EdnAtomParser.character(characterName(), source);
             case '#' -> dispatch();
             case ']', ')', '}' -> throw source.expected("a value, not " + (char) source.peek());
             case ByteSource.END -> throw source.cutOff("a value");
@@ -147,7 +147,7 @@ final class EdnParser implements ValueParser {
         }
         if (c == '#') {
             source.next();
-            return EdnAtoms.symbolicNumber(source.token(), source);
+            return EdnAtomParser.symbolicNumber(source.token(), source);
         }
         if (c == ByteSource.END) {
             throw source.cutOff("a tag");
@@ -165,7 +165,7 @@ final class EdnParser implements ValueParser {
             throw source.expected("a tag, a set or _ after #");
         }
         String tag = source.token();
-        if (!EdnAtoms.isSymbol(tag)) {
+        if (!EdnAtomParser.isSymbol(tag)) {
             throw source.expected("a tag, not " + Edn.print(ByteSource.shown(tag)));
         }
         return new Tagged(new Symbol(tag), value());
@@ -216,7 +216,7 @@ final class EdnParser implements ValueParser {
             return key;
         }
         String whole = name.startsWith("_/") ? name.substring(2) : namespace + "/" + name;
-        boolean fits = key instanceof Keyword ? Keyword.isValid(whole) : EdnAtoms.isSymbol(whole);
+        boolean fits = key instanceof Keyword ? Keyword.isValid(whole) : EdnAtomParser.isSymbol(whole);
         return !fits ? key : key instanceof Keyword ? Keyword.of(whole) : new Symbol(whole);
     }
 
@@ -247,8 +247,8 @@ final class EdnParser implements ValueParser {
 
     private @Nullable Object unusualAtom(int from, int length) {
         String token = new String(source.buffer, from, length, StandardCharsets.UTF_8);
-        Object atom = EdnAtoms.atom(token);
-        if (atom == EdnAtoms.NONE) {
+        Object atom = EdnAtomParser.atom(token);
+        if (atom == EdnAtomParser.NONE) {
             throw source.unknownWord(length);
         }
         if (atom instanceof Keyword keyword) {

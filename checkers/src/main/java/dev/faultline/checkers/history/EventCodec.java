@@ -175,7 +175,9 @@ final class EventCodec {
                 || whole instanceof BigDecimal
                 || whole instanceof Tagged
                 || whole instanceof String;
-        return whole != null && clock && CallTimes.isTime(whole) ? CallTimes.nanos(whole, unit) : number(whole, "time");
+        return whole != null && clock && TimestampNormalizer.isTime(whole)
+                ? TimestampNormalizer.nanos(whole, unit)
+                : number(whole, "time");
     }
 
     /** Prints the event as one line of Jepsen's format, without the line's end. */

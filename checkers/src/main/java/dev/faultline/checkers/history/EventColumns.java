@@ -110,7 +110,7 @@ final class EventColumns {
             first = all[rank] < 0 ? first : Math.min(first, all[rank]);
             last = Math.max(last, all[rank]);
         }
-        long unit = last < 0 ? 1 : CallTimes.unitOfEvents(first, last);
+        long unit = last < 0 ? 1 : TimestampNormalizer.unitOfEvents(first, last);
         for (int rank = 0; unit > 1 && rank < count; rank++) {
             all[rank] = all[rank] < 0 ? -1 : (all[rank] - first) * unit;
         }

@@ -23,7 +23,7 @@ public final class EventLines {
     private final ByteSource source;
     private final EdnParser parser;
     private final HistoryBuilder tables = new HistoryBuilder();
-    private final EventScanner scanner;
+    private final FastEventScanner scanner;
 
     private int from;
     private int to;
@@ -44,7 +44,7 @@ public final class EventLines {
         this.key = key;
         source = new ByteSource(Arrays.copyOf(text, text.length + ByteSource.SLACK), begin, text.length, "text");
         parser = new EdnParser(source);
-        scanner = new EventScanner(source, parser, tables, this::accept);
+        scanner = new FastEventScanner(source, parser, tables, this::accept);
         scanner.locateOnly(key);
         to = begin;
     }
@@ -83,7 +83,7 @@ public final class EventLines {
         source.at = at;
         parser.restart();
         try {
-            return scanner.scan() == EventScanner.Result.ADDED && source.line() == line;
+            return scanner.scan() == FastEventScanner.Result.ADDED && source.line() == line;
         } catch (IOException | HistoryFormatException | IllegalArgumentException e) {
             return false; // Parsing the line alone decides whether it is malformed.
         }

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * Translates events from the tables of one builder to those of another, and appends them. It looks up each value only
  * once.
  */
-final class EventReencoder implements EventSink {
+final class EventReencoder implements EncodedEventSink {
     private static final int UNKNOWN = -1;
 
     private final HistoryBuilder from;

@@ -281,7 +281,8 @@ public final class History {
         int completion = events.partner(invocation);
         int answered = events.value(completion);
         return events.type(completion) == EventType.OK
-                ? CompletionCheck.result(functions.get(events.function(invocation)), events.value(invocation), answered)
+                ? CompletionMatchCheck.result(
+                        functions.get(events.function(invocation)), events.value(invocation), answered)
                 : answered;
     }
 

@@ -62,7 +62,7 @@ public final class HistoryBuilder {
     }
 
     /** Numbers the parts of the event in the tables of this builder, and gives them to the sink. */
-    void encode(Event event, EventSink sink) {
+    void encode(Event event, EncodedEventSink sink) {
         sink.add(
                 event.type().ordinal(),
                 processes.number(event.process()),
@@ -141,7 +141,7 @@ public final class HistoryBuilder {
                     + ByteSource.shown(functions.get(function)));
         }
         if (type == OK) {
-            CompletionCheck.require(values, columns.value(invocation), value);
+            CompletionMatchCheck.require(values, columns.value(invocation), value);
         }
     }
 
@@ -200,7 +200,7 @@ public final class HistoryBuilder {
     }
 
     List<String> unreadFields() {
-        return UnreadFields.of(columns, details, values, processes);
+        return IgnoredFieldFinder.of(columns, details, values, processes);
     }
 
     /** Makes room for a history that is that many times as long as this one, which saves the copying while it grows. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects the format of a history and reads it record by record. The records are EDN or JSON maps, in sequence or
- * inside one vector or list, or lines of text. {@link EventScanner} reads typical events, and a general parser reads
+ * inside one vector or list, or lines of text. {@link FastEventScanner} reads typical events, and a general parser reads
  * the rest.
  */
 final class HistoryReader {
@@ -31,7 +31,7 @@ final class HistoryReader {
     /** Whether the events are nested in a wrapper map, which the source has entered. */
     private final boolean isInside;
 
-    private final @Nullable EventScanner scanner;
+    private final @Nullable FastEventScanner scanner;
     private final HistoryBuilder builder;
     private final Spelling spelling;
     private final FieldMapping mapping;
@@ -74,7 +74,7 @@ final class HistoryReader {
         } else {
             EdnParser edn = new EdnParser(source);
             this.parser = edn;
-            this.scanner = spelling.isUsual() ? new EventScanner(source, edn, builder) : null;
+            this.scanner = spelling.isUsual() ? new FastEventScanner(source, edn, builder) : null;
         }
         this.wrapper = new WrappedHistoryReader(source, parser);
         this.isInside = table == null && wrapper.enter();
@@ -267,18 +267,18 @@ final class HistoryReader {
     }
 
     /** Tries the fast path. If it returns false, it has consumed nothing. */
-    private boolean scanned(EventScanner fast) throws IOException {
+    private boolean scanned(FastEventScanner fast) throws IOException {
         try {
             while (true) {
                 source.mark();
-                EventScanner.Result result = fast.scan();
-                if (result == EventScanner.Result.ADDED) {
+                FastEventScanner.Result result = fast.scan();
+                if (result == FastEventScanner.Result.ADDED) {
                     source.releaseMark();
                     return true;
                 }
                 source.reset();
                 parser.restart();
-                if (result == EventScanner.Result.UNUSUAL || !source.fill()) {
+                if (result == FastEventScanner.Result.UNUSUAL || !source.fill()) {
                     return false;
                 }
             }

@@ -72,7 +72,7 @@ final class JepsenFileReader {
             places.put(index.getInt(), index.getLong());
         }
         requireOneTest(indexAt);
-        Object test = new Fressian(data(root, VALUE)).value();
+        Object test = new FressianDecoder(data(root, VALUE)).value();
         Object history = test instanceof Map<?, ?> map ? map.get(Keyword.of("history")) : null;
         if (!(history instanceof Tagged reference && reference.value() instanceof Long block)) {
             throw new IllegalArgumentException("expected the stored test to have a history");
@@ -111,13 +111,13 @@ final class JepsenFileReader {
                 }
             }
             case VALUES -> {
-                Fressian values = new Fressian(data);
+                FressianDecoder values = new FressianDecoder(data);
                 while (values.hasMore()) {
                     event(values.value());
                 }
             }
             case VALUE -> {
-                Object all = new Fressian(data).value();
+                Object all = new FressianDecoder(data).value();
                 if (all instanceof List<?> list) {
                     list.forEach(this::event);
                 } else if (all != null) { // A test that never started has a nil history.

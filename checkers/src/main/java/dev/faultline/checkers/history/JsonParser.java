@@ -223,17 +223,17 @@ final class JsonParser implements ValueParser {
             case "false" -> Boolean.FALSE;
             default -> number(word);
         };
-        if (value == EdnAtoms.NONE) {
+        if (value == EdnAtomParser.NONE) {
             throw source.unknownWord(length);
         }
         source.at += length;
         return value;
     }
 
-    /** Returns the number, or {@link EdnAtoms#NONE}. EDN's number syntax is a superset of JSON's. */
+    /** Returns the number, or {@link EdnAtomParser#NONE}. EDN's number syntax is a superset of JSON's. */
     private static @Nullable Object number(String word) {
         String whole = word.endsWith(".0") ? word.substring(0, word.length() - 2) : word; // the same number in JSON
-        return NUMBER.matcher(word).matches() ? EdnAtoms.atom(whole) : EdnAtoms.NONE;
+        return NUMBER.matcher(word).matches() ? EdnAtomParser.atom(whole) : EdnAtomParser.NONE;
     }
 
     /** The number of bytes before the next whitespace, comma, colon or bracket, but at least one. */

@@ -43,12 +43,13 @@ final class ParsedBlock {
             start++;
         }
         ByteSource source = new ByteSource(bytes, start, length, "");
-        EventSink sink = (type, process, function, value, time, index, detail) -> {
+        EncodedEventSink sink = (type, process, function, value, time, index, detail) -> {
             long[] event = {type, process, function, value, time, index, detail, source.at, source.line()};
             events.addElements(events.size(), event);
         };
         ValueParser parser = json ? new JsonParser(source) : new EdnParser(source);
-        EventScanner scanner = parser instanceof EdnParser edn ? new EventScanner(source, edn, tables, sink) : null;
+        FastEventScanner scanner =
+                parser instanceof EdnParser edn ? new FastEventScanner(source, edn, tables, sink) : null;
         try {
             parser.skipBlank();
             firstEvent = source.at;
@@ -61,10 +62,11 @@ final class ParsedBlock {
         }
     }
 
-    private void parseEvent(ByteSource source, ValueParser parser, @Nullable EventScanner scanner, EventSink sink)
+    private void parseEvent(
+            ByteSource source, ValueParser parser, @Nullable FastEventScanner scanner, EncodedEventSink sink)
             throws IOException {
         source.mark();
-        if (scanner == null || scanner.scan() != EventScanner.Result.ADDED) {
+        if (scanner == null || scanner.scan() != FastEventScanner.Result.ADDED) {
             source.reset();
             parser.restart();
             tables.encode(EventCodec.fromMap(parser.event(parser.value())), sink);
@@ -84,7 +86,7 @@ final class ParsedBlock {
      * @return whether any event was appended
      */
     boolean appendTo(HistoryBuilder builder, ByteSource source) throws IOException {
-        EventSink sink = new EventReencoder(tables, builder);
+        EncodedEventSink sink = new EventReencoder(tables, builder);
         long[] all = events.elements();
         int at = 0;
         try {

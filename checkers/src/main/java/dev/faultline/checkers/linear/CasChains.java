@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * operations of a chain, and no operation may complete before one of lower rank is invoked.
  */
 final class CasChains {
-    private static final int NONE = ValueTransitions.NONE;
+    private static final int NONE = RegisterTransitions.NONE;
 
     /** The virtual writer of the initial value, which completes before any operation is invoked. */
     private static final int CREATION = -2;

@@ -16,7 +16,7 @@ final class DeltaRelaxation {
         List<Moment> moments = new ArrayList<>();
         for (int op = 0; op < operations.size(); op++) {
             Operation operation = operations.get(op);
-            long begun = operation.invokedAt() - (StaleReads.isRead(operation, holder) ? nanos : 0);
+            long begun = operation.invokedAt() - (StalenessMeter.isRead(operation, holder) ? nanos : 0);
             moments.add(new Moment(op, false, begun, operation.invokedRank()));
             if (operation.isOk()) {
                 moments.add(new Moment(op, true, operation.completedAt(), operation.completedRank()));

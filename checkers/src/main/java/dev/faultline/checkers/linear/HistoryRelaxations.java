@@ -28,7 +28,7 @@ import java.util.function.IntPredicate;
  * completed before it began, so those are omitted.
  */
 final class HistoryRelaxations {
-    private static final int NONE = ValueTransitions.NONE;
+    private static final int NONE = RegisterTransitions.NONE;
 
     private final List<Operation> operations;
 

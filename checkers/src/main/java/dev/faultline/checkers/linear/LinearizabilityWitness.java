@@ -60,7 +60,7 @@ public record LinearizabilityWitness(
     public LinearizabilityWitness {
         prefix = List.copyOf(prefix);
         core = List.copyOf(core);
-        longestOrder = longestOrder instanceof DescribedOrder ? longestOrder : List.copyOf(longestOrder);
+        longestOrder = longestOrder instanceof AnnotatedLinearization ? longestOrder : List.copyOf(longestOrder);
         others = List.copyOf(others);
     }
 

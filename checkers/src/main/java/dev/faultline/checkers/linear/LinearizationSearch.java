@@ -289,7 +289,7 @@ final class LinearizationSearch {
         return !problem.isBlind(kind) || isNeeded(Objects.requireNonNull(problem.values), kind);
     }
 
-    private boolean isNeeded(ValueTransitions values, int kind) {
+    private boolean isNeeded(RegisterTransitions values, int kind) {
         int value = values.putByKind()[kind];
         int[] needed = values.neededByKind();
         for (int slot = nextOpenSlot(0); slot < problem.slots; slot = nextOpenSlot(slot + 1)) {
@@ -329,7 +329,7 @@ final class LinearizationSearch {
 
     /** Whether the step replaces a value that is still required and cannot be written again. */
     private boolean orphans(int kind, int next, boolean bounded) {
-        ValueTransitions values = problem.values;
+        RegisterTransitions values = problem.values;
         if (values == null || next == walk.state) {
             return false;
         }

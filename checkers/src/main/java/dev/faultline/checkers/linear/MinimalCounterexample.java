@@ -58,12 +58,12 @@ record MinimalCounterexample<S extends Model<S>>(List<Operation> operations, boo
 
     private static final int KINDS_MAX = 64;
 
-    static <S extends Model<S>> MinimalCounterexample<S> of(Violation<S> violation) {
+    static <S extends Model<S>> MinimalCounterexample<S> of(KeyViolation<S> violation) {
         return new Shrinking<>(violation).shrink();
     }
 
     private static final class Shrinking<S extends Model<S>> {
-        private final Violation<S> violation;
+        private final KeyViolation<S> violation;
         private final List<Operation> operations;
 
         /** Each operation with its completion forgotten. */
@@ -80,7 +80,7 @@ record MinimalCounterexample<S extends Model<S>>(List<Operation> operations, boo
         private long stepsLeft;
         private boolean answered = true;
 
-        Shrinking(Violation<S> violation) {
+        Shrinking(KeyViolation<S> violation) {
             this.violation = violation;
             this.operations = violation.clashing();
             this.crashed = operations.stream()

@@ -75,7 +75,7 @@ final class PerKeyVerdicts<S extends Model<S>> {
     }
 
     private void addStaleness(@Nullable String key, List<Operation> operations) {
-        StaleReads stale = StaleReads.of(operations, decider);
+        StalenessMeter stale = StalenessMeter.of(operations, decider);
         if (stale != null && !stale.told().isEmpty()) {
             staleness.add((key == null ? "" : "key " + key + ": ") + stale.told());
         }
@@ -92,12 +92,12 @@ final class PerKeyVerdicts<S extends Model<S>> {
         early.accept(new Invalid(new UnexplainedWitness(
                 violated, "time ran out before the first non-linearizable operation was found")));
         try {
-            List<Violation<S>> violations = impossible.stream()
-                    .map(one -> Violation.locate(one.key, one.operations, one.found, decider))
+            List<KeyViolation<S>> violations = impossible.stream()
+                    .map(one -> KeyViolation.locate(one.key, one.operations, one.found, decider))
                     .toList();
-            Violation.first(violations)
+            KeyViolation.first(violations)
                     .ifPresent(first -> early.accept(new Invalid(new UnexplainedWitness(violated, first))));
-            Invalid invalid = Violation.explain(violations);
+            Invalid invalid = KeyViolation.explain(violations);
             if (detail == Detail.STALE_READS) {
                 impossible.stream().limit(KEYS_TIMED).forEach(one -> addStaleness(one.key, one.operations));
             }

@@ -116,7 +116,7 @@ final class PerReadCheck<S extends Model<S> & HoldsOneValue> {
 
     /** Builds the verdict. {@code read} is empty if the writes alone are not linearizable. */
     private Invalid invalid(List<Operation> read, LinearizationSearch.Impossible clash) {
-        Violation<S> violation = Violation.locate(null, withWrites(read), clash, decider);
+        KeyViolation<S> violation = KeyViolation.locate(null, withWrites(read), clash, decider);
         Operation badOp = read.isEmpty() ? violation.misfit() : read.get(0);
         return new Invalid(RegularityWitness.clash(
                 key, badOp, MinimalCounterexample.of(violation).operations()));

@@ -117,7 +117,7 @@ public final class Regularity<S extends Model<S> & HoldsOneValue> implements Fin
     }
 
     private Verdict decide(String key, List<Operation> operations) {
-        Optional<RegularityWitness> overwritten = OverwrittenReads.first(key, operations, model);
+        Optional<RegularityWitness> overwritten = RegularityViolationFinder.first(key, operations, model);
         if (overwritten.isPresent()) {
             return new Invalid(overwritten.get());
         }

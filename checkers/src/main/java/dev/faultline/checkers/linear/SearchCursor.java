@@ -77,7 +77,7 @@ final class SearchCursor {
     }
 
     private void countValues() {
-        ValueTransitions values = problem.values;
+        RegisterTransitions values = problem.values;
         if (values == null) {
             return;
         }
@@ -86,7 +86,7 @@ final class SearchCursor {
         }
     }
 
-    private void count(ValueTransitions values, int kind, boolean bounded, int change) {
+    private void count(RegisterTransitions values, int kind, boolean bounded, int change) {
         int needed = values.neededByKind()[kind];
         if (needed >= 0) {
             (bounded ? boundedNeeds : unboundedNeeds)[needed] += change;

@@ -47,7 +47,7 @@ final class SearchProblem {
     final int[] kindCounts;
 
     /** Present when the model holds one value. */
-    final @Nullable ValueTransitions values;
+    final @Nullable RegisterTransitions values;
 
     final int valueCount;
 
@@ -62,7 +62,7 @@ final class SearchProblem {
         this.transitions = transitions;
         this.kindOf = kindOf;
         this.idle = idle;
-        this.values = transitions instanceof ValueTransitions v ? v : null;
+        this.values = transitions instanceof RegisterTransitions v ? v : null;
         this.valueCount = valueCount;
         long[] order = order(operations, ends);
         this.events = new int[order.length];
@@ -85,8 +85,8 @@ final class SearchProblem {
     /** Whether this kind is a blind write: one that sets a value regardless of the current state. */
     boolean isBlind(int kind) {
         return values != null
-                && values.neededByKind()[kind] == ValueTransitions.NONE
-                && values.putByKind()[kind] != ValueTransitions.NONE;
+                && values.neededByKind()[kind] == RegisterTransitions.NONE
+                && values.putByKind()[kind] != RegisterTransitions.NONE;
     }
 
     /** Sorts the events by rank. An operation bounded by another ends at the same rank; their order is irrelevant. */

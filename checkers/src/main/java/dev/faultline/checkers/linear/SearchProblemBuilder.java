@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns operations into a {@link SearchProblem}, leaving out crashed operations that cannot matter.
  *
- * <p>{@link UnreadWrites} does that for a model of several keys. For a model that holds one value:
+ * <p>{@link UnobservedWritePruning} does that for a model of several keys. For a model that holds one value:
  *
  * <ul>
  *   <li>A crashed operation is kept only if it puts a value that a completed operation needs, or that a kept one needs
@@ -32,7 +32,9 @@ final class SearchProblemBuilder {
         return model instanceof HoldsOneValue holder
                 ? prepareValues(operations, holder)
                 : prepareAny(
-                        model instanceof MultiKeyModel keys ? UnreadWrites.removed(operations, keys) : operations,
+                        model instanceof MultiKeyModel keys
+                                ? UnobservedWritePruning.removed(operations, keys)
+                                : operations,
                         model);
     }
 
@@ -81,7 +83,7 @@ final class SearchProblemBuilder {
         ValueColumns columns = new ValueColumns(operations, model);
         Column column = new Column(operations.size());
         for (int op = 0; op < columns.put.length; op++) {
-            if (operations.get(op).isOk() || columns.put[op] != ValueTransitions.NONE) {
+            if (operations.get(op).isOk() || columns.put[op] != RegisterTransitions.NONE) {
                 column.add(operations.get(op), columns.needed[op], columns.put[op]);
             }
         }
@@ -205,9 +207,9 @@ final class SearchProblemBuilder {
             }
             boolean[] idle = new boolean[kinds.size()];
             for (int kind = 0; kind < idle.length; kind++) {
-                idle[kind] = putByKind[kind] == ValueTransitions.NONE;
+                idle[kind] = putByKind[kind] == RegisterTransitions.NONE;
             }
-            ValueTransitions transitions = new ValueTransitions(
+            RegisterTransitions transitions = new RegisterTransitions(
                     initial, Arrays.copyOf(neededByKind, idle.length), Arrays.copyOf(putByKind, idle.length));
             return new SearchProblem(operations, transitions, kindOf, idle, ends, valueCount);
         }

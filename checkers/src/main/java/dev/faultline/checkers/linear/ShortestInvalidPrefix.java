@@ -64,10 +64,10 @@ final class ShortestInvalidPrefix<S extends Model<S>> {
     }
 
     /** Locates the violation. The key is EDN, or null if there is only one object. */
-    Violation<S> shortestBad(@Nullable String key) {
+    KeyViolation<S> shortestBad(@Nullable String key) {
         find();
         Operation badOp = completed.get(bad);
-        return new Violation<>(
+        return new KeyViolation<>(
                 key,
                 badOp,
                 cut(operations, badOp.completedRank()),

@@ -29,13 +29,13 @@ public record Staleness(
         boolean newerByItsWriter,
         @Nullable Operation lastAcknowledged) {
 
-    static @Nullable Staleness find(Violation<?> violation, HoldsOneValue model) {
+    static @Nullable Staleness find(KeyViolation<?> violation, HoldsOneValue model) {
         Access badOp = model.access(violation.misfit());
         return badOp.needs() && model.isWritten() ? new Finder(violation, model, badOp.needed()).find() : null;
     }
 
     private record Finder(
-            Violation<?> violation,
+            KeyViolation<?> violation,
             HoldsOneValue model,
             @Nullable Object needed) {
 

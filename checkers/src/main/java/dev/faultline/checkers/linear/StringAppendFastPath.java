@@ -53,7 +53,7 @@ final class StringAppendFastPath implements FastPath {
         TreeSet<Integer> all = new TreeSet<>(clash);
         clash.stream()
                 .map(texts::seenBy)
-                .filter(get -> get != ValueTransitions.NONE)
+                .filter(get -> get != RegisterTransitions.NONE)
                 .forEach(all::add);
         return List.copyOf(all);
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * append or equals a put. The state after operation i has the number i + 1, and the initial state is 0.
  */
 final class StringDerivations {
-    private static final int NONE = ValueTransitions.NONE;
+    private static final int NONE = RegisterTransitions.NONE;
     private static final int INITIAL = -2;
     private static final int SEVERAL = -3;
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param cause why the search for the first such operation stopped
  */
 record UnlocatedWitness(@Nullable String key, Operation latest, Cause cause) implements Witness {
-    static UnlocatedWitness of(Violation<?> violation, Cause cause) {
+    static UnlocatedWitness of(KeyViolation<?> violation, Cause cause) {
         return new UnlocatedWitness(violation.key(), violation.misfit(), cause);
     }
 

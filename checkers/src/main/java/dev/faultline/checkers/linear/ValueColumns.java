@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * The value that each operation on a single-value object requires, and the value that it writes. Values are numbered,
- * and {@link ValueTransitions#NONE} stands for no value.
+ * and {@link RegisterTransitions#NONE} stands for no value.
  */
 final class ValueColumns {
     final int[] needed;
@@ -40,8 +40,8 @@ final class ValueColumns {
         this.initial = values.of(model.held());
         for (int op = 0; op < needed.length; op++) {
             Access access = model.access(operations.get(op));
-            needed[op] = access.needs() ? values.of(access.needed()) : ValueTransitions.NONE;
-            put[op] = access.changesNothing() ? ValueTransitions.NONE : values.of(access.put());
+            needed[op] = access.needs() ? values.of(access.needed()) : RegisterTransitions.NONE;
+            put[op] = access.changesNothing() ? RegisterTransitions.NONE : values.of(access.put());
         }
         this.valueCount = values.count();
     }

@@ -20,7 +20,7 @@ final class WitnessBuilder {
 
     private WitnessBuilder() {}
 
-    static <S extends Model<S>> LinearizabilityWitness of(Violation<S> violation, List<Violation<S>> others) {
+    static <S extends Model<S>> LinearizabilityWitness of(KeyViolation<S> violation, List<KeyViolation<S>> others) {
         MinimalCounterexample<S> core = MinimalCounterexample.of(violation);
         DeadEnd deadEnd = followLongestOrder(violation);
         Staleness staleness =
@@ -33,7 +33,7 @@ final class WitnessBuilder {
                 core.operations(),
                 core.minimal(),
                 violation.because(),
-                new DescribedOrder<>(violation.model(), deadEnd.order()),
+                new AnnotatedLinearization<>(violation.model(), deadEnd.order()),
                 deadEnd.reason(),
                 staleness,
                 others.stream()
@@ -41,7 +41,7 @@ final class WitnessBuilder {
                         .toList());
     }
 
-    private static <S extends Model<S>> DeadEnd followLongestOrder(Violation<S> violation) {
+    private static <S extends Model<S>> DeadEnd followLongestOrder(KeyViolation<S> violation) {
         LinearizationSearch.Result result = longestOrder(violation);
         if (result instanceof LinearizationSearch.Exhausted exhausted) {
             return new DeadEnd(List.of(), "no order of the other operations was found: " + exhausted.cause());
@@ -55,14 +55,14 @@ final class WitnessBuilder {
             if (violation.decider().budget().end() != null) {
                 return new DeadEnd(List.of(), "time ran out before the other operations were ordered");
             }
-            state = DescribedOrder.after(state, operation);
+            state = AnnotatedLinearization.after(state, operation);
         }
         return new DeadEnd(
                 found.order(),
                 state.step(violation.misfit()) instanceof Step.Illegal<S> illegal ? illegal.message() : noOrder);
     }
 
-    private static <S extends Model<S>> LinearizationSearch.Result longestOrder(Violation<S> violation) {
+    private static <S extends Model<S>> LinearizationSearch.Result longestOrder(KeyViolation<S> violation) {
         LinearizationSearch.Result atHand = orderAtHand(violation);
         if (atHand != null) {
             return atHand;
@@ -90,7 +90,7 @@ final class WitnessBuilder {
     }
 
     /** Reuses the linearization of the previous prefix, unless it contains the non-linearizable operation. */
-    private static LinearizationSearch.@Nullable Result orderAtHand(Violation<?> violation) {
+    private static LinearizationSearch.@Nullable Result orderAtHand(KeyViolation<?> violation) {
         LinearizationSearch.Found found = violation.before();
         int badOp = violation.misfit().invokedRank();
         return found == null

@@ -65,7 +65,7 @@ public record KeyValue(@Nullable Object value, boolean exists) implements Model<
 
     @Override
     public UnaryOperator<KeyValue> merging(List<Operation> operations) {
-        return new UnobservableStates(operations);
+        return new UnobservableStateMerger(operations);
     }
 
     /** Returns the stored string or list with the addition appended. */

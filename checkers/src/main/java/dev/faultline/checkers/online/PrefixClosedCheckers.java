@@ -4,7 +4,7 @@ import dev.faultline.checkers.collections.CounterBoundsChecker;
 import dev.faultline.checkers.collections.SetFullChecker;
 import dev.faultline.checkers.election.Succession;
 import dev.faultline.checkers.history.Event;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
@@ -42,7 +42,7 @@ record PrefixClosedCheckers(Checker checker, boolean keyed, PrefixCompactor cut,
 
     /** Returns empty if the checker needs a finished history. */
     static Optional<PrefixClosedCheckers> of(Checker checker) {
-        if (checker instanceof ExtendedChecker extended) {
+        if (checker instanceof ChainedChecker extended) {
             return of(extended.base());
         }
         if (checker instanceof Linearizability<?> linearizability) {

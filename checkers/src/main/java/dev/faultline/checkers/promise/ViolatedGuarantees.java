@@ -1,6 +1,6 @@
 package dev.faultline.checkers.promise;
 
-import dev.faultline.checkers.explain.internal.WitnessEvidence;
+import dev.faultline.checkers.explain.internal.WitnessToEvidence;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Invalid;
@@ -49,7 +49,7 @@ record ViolatedGuarantees(List<String> kept, Map<String, Invalid> broken, List<S
 
     @Override
     public List<Evidence> evidence() {
-        return WitnessEvidence.of(broken.values().iterator().next().witness());
+        return WitnessToEvidence.of(broken.values().iterator().next().witness());
     }
 
     @Override

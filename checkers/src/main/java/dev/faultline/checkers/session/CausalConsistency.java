@@ -122,13 +122,13 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         if (level == Causality.PRAM) {
             return bySession(accesses);
         }
-        CausalPast.Walked walked = CausalPast.of(accesses);
+        CausalReadCheck.Walked walked = CausalReadCheck.of(accesses);
         if (walked.tooWide()) {
-            return Unknown.Kind.LIMIT.because(CausalPast.TOO_WIDE);
+            return Unknown.Kind.LIMIT.because(CausalReadCheck.TOO_WIDE);
         }
         WriteOrderConstraints constraints = walked.older();
         if (!walked.circle().isEmpty() || constraints.hasMiss()) {
-            WriteOrder order = new WriteOrder(accesses, ALL, constraints);
+            WriteTopologicalSort order = new WriteTopologicalSort(accesses, ALL, constraints);
             ViolationExplainer explainer = new ViolationExplainer(accesses, name(), constraints, order, false);
             return Verdict.invalid(
                     walked.circle().isEmpty()
@@ -149,11 +149,11 @@ public final class CausalConsistency implements Checker, TellsVacuity {
             IntArrayList ownFuture = ownFuture(accesses, session);
             if (!ownFuture.isEmpty()) {
                 WriteOrderConstraints none = new WriteOrderConstraints(accesses);
-                WriteOrder order = new WriteOrder(accesses, ALL, none);
+                WriteTopologicalSort order = new WriteTopologicalSort(accesses, ALL, none);
                 return Verdict.invalid(new ViolationExplainer(accesses, name(), none, order, false).causes(ownFuture));
             }
         }
-        SessionView view = new SessionView(accesses, level == Causality.CAUSAL, budget.steps());
+        PerSessionWriteOrder view = new PerSessionWriteOrder(accesses, level == Causality.CAUSAL, budget.steps());
         return between(0, accesses.sessions(), accesses, view).orElse(Verdict.valid());
     }
 
@@ -162,7 +162,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
      * constraints on the write order in batches, because an order that satisfies a batch satisfies each session in it.
      * Only a batch without such an order is bisected, down to single sessions.
      */
-    private Optional<Verdict> between(int first, int end, SessionAccesses accesses, SessionView view) {
+    private Optional<Verdict> between(int first, int end, SessionAccesses accesses, PerSessionWriteOrder view) {
         WriteOrderConstraints together = new WriteOrderConstraints(accesses);
         int many = accesses.size() / 4;
         int begun = first;
@@ -202,7 +202,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
     }
 
     private Optional<Verdict> alone(
-            int session, WriteOrderConstraints constraints, SessionAccesses accesses, SessionView view) {
+            int session, WriteOrderConstraints constraints, SessionAccesses accesses, PerSessionWriteOrder view) {
         int reader = level == Causality.CAUSAL ? EVERY_SESSION : session;
         Optional<Verdict> broken = inOneOrder(accesses, constraints, reader);
         return broken.isPresent()
@@ -226,7 +226,7 @@ public final class CausalConsistency implements Checker, TellsVacuity {
         if (constraints.size() == 0 && !constraints.hasMiss()) {
             return Optional.empty();
         }
-        WriteOrder order = new WriteOrder(accesses, ALL, constraints, reader);
+        WriteTopologicalSort order = new WriteTopologicalSort(accesses, ALL, constraints, reader);
         ViolationExplainer explainer =
                 new ViolationExplainer(accesses, name(), constraints, order, level != Causality.CAUSAL_CONVERGENCE);
         if (constraints.hasMiss()) {

@@ -168,9 +168,9 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
         IntArrayList causes = new IntArrayList();
         if (guarantees.contains(SessionGuarantee.WRITES_FOLLOW_READS)) {
             boolean all = guarantees.contains(SessionGuarantee.MONOTONIC_WRITES);
-            CausalPast.Walked walked = all ? CausalPast.of(accesses) : CausalPast.ofReads(accesses);
+            CausalReadCheck.Walked walked = all ? CausalReadCheck.of(accesses) : CausalReadCheck.ofReads(accesses);
             if (walked.tooWide()) {
-                return Unknown.Kind.LIMIT.because(CausalPast.TOO_WIDE);
+                return Unknown.Kind.LIMIT.because(CausalReadCheck.TOO_WIDE);
             }
             constraints = walked.older();
             causes = walked.circle();
@@ -180,7 +180,7 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
         } else {
             constraints = SessionConstraints.of(accesses, guarantees, ordered);
         }
-        WriteOrder order = new WriteOrder(accesses, guarantees, constraints);
+        WriteTopologicalSort order = new WriteTopologicalSort(accesses, guarantees, constraints);
         ViolationExplainer explainer = new ViolationExplainer(accesses, name, constraints, order, false);
         if (!causes.isEmpty()) {
             return Verdict.invalid(explainer.causes(causes));

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable vector clock that counts the visible links of each chain of {@link CausalPast}. Clocks share structure:
+ * An immutable vector clock that counts the visible links of each chain of {@link CausalReadCheck}. Clocks share structure:
  * 64 chains form a block, and 64 blocks form a group. Even after a hundred thousand processes, clocks differ only in
  * the few blocks of the active ones. The other blocks are identical arrays, which need no comparison.
  */

@@ -24,7 +24,7 @@ final class ViolationExplainer {
     private final SessionAccesses accesses;
     private final String broken;
     private final WriteOrderConstraints constraints;
-    private final WriteOrder order;
+    private final WriteTopologicalSort order;
 
     /** Whether one pair of writes may be derived from another, as in the order of a single session. */
     private final boolean chained;
@@ -37,7 +37,7 @@ final class ViolationExplainer {
             SessionAccesses accesses,
             String broken,
             WriteOrderConstraints constraints,
-            WriteOrder order,
+            WriteTopologicalSort order,
             boolean chained) {
         this.accesses = accesses;
         this.broken = broken;
@@ -71,7 +71,7 @@ final class ViolationExplainer {
             lines.add(shown(found) + " is the older value: " + who(found) + " wrote it before " + shown(write));
         }
         if (!isDirect(write, read)) {
-            WriteOrder.Path path = order.visibilityPath(write, read, chained ? constraints.size() : 0);
+            WriteTopologicalSort.Path path = order.visibilityPath(write, read, chained ? constraints.size() : 0);
             explain(path, "how " + shown(write) + " became visible to the reader: ");
             reasons(path);
         }
@@ -195,7 +195,7 @@ final class ViolationExplainer {
         if (isDirect(write, cause)) {
             lines.add(direct(write, cause) + so);
         } else {
-            WriteOrder.Path path = order.visibilityPath(write, cause, chained ? pair : 0);
+            WriteTopologicalSort.Path path = order.visibilityPath(write, cause, chained ? pair : 0);
             explain(path, "");
             lines.set(lines.size() - 1, lines.get(lines.size() - 1) + so);
             reasons(path);
@@ -233,7 +233,7 @@ final class ViolationExplainer {
     }
 
     /** Explains how one access became visible to another, with one sentence per process. */
-    private void explain(WriteOrder.Path path, String introduction) {
+    private void explain(WriteTopologicalSort.Path path, String introduction) {
         IntArrayList accessed = path.accesses();
         String lead = introduction;
         for (int i = 0; i < accessed.size(); i++) {
@@ -257,7 +257,7 @@ final class ViolationExplainer {
     }
 
     /** Explains the ordering constraints on the path. */
-    private void reasons(WriteOrder.Path path) {
+    private void reasons(WriteTopologicalSort.Path path) {
         for (int pair : path.pairs().toIntArray()) {
             if (pair != NONE) {
                 pair(pair);

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param name the name that Adya or Elle uses, such as {@code internal}, {@code G1a} or {@code G-single-item}
  * @param size the number of transactions involved
  */
-record Anomaly(String name, int size, Supplier<Counterexample> counterexample) {
+record Anomaly(String name, int size, Supplier<AnomalyDescription> counterexample) {
 
     /** An anomaly that one sentence describes. */
     static Anomaly of(String name, Transactions transactions, Supplier<String> sentence, int... involved) {
@@ -22,7 +22,7 @@ record Anomaly(String name, int size, Supplier<Counterexample> counterexample) {
             String text = sentence.get();
             List<Operation> operations =
                     Arrays.stream(involved).mapToObj(transactions::operation).toList();
-            return new Counterexample(
+            return new AnomalyDescription(
                     new CycleDescription("", text), List.of(text), operations, List.of(), 0, List.of());
         });
     }

@@ -95,7 +95,7 @@ final class AnomalyExplainer {
         return new Anomaly(reasons.name(edges, name(edges)), edges.size(), () -> describe(edges));
     }
 
-    private Counterexample describe(List<Edge> edges) {
+    private AnomalyDescription describe(List<Edge> edges) {
         Map<Integer, String> names = new LinkedHashMap<>();
         edges.forEach(edge -> names.putIfAbsent(edge.from(), "T" + (names.size() + 1)));
         List<String> sentences = new ArrayList<>();
@@ -123,7 +123,7 @@ final class AnomalyExplainer {
         if (edges.size() > EDGES_MAX) {
             sentences.add("and so on, through " + (edges.size() - EDGES_MAX) + " more, back to T1");
         }
-        return new Counterexample(
+        return new AnomalyDescription(
                 CycleDescription.of(edges.stream().map(this::link).toList()),
                 sentences,
                 names.keySet().stream().map(transactions::operation).toList(),

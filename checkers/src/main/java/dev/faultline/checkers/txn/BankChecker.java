@@ -39,7 +39,7 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
     private final long balance;
     private final @Nullable Long total;
     private final boolean overdrafts;
-    private final FinalBalances.@Nullable Rule finalBalances;
+    private final FinalBalanceCheck.@Nullable Rule finalBalances;
     private final boolean sagas;
 
     /** Creates a checker that knows neither the accounts nor the total. */
@@ -65,7 +65,7 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
             long balance,
             @Nullable Long total,
             boolean overdrafts,
-            FinalBalances.@Nullable Rule finalBalances,
+            FinalBalanceCheck.@Nullable Rule finalBalances,
             boolean sagas) {
         this.accounts = accounts;
         this.balance = balance;
@@ -94,7 +94,7 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
      * @throws IllegalArgumentException if this checker does not know the accounts and their initial balance
      */
     public BankChecker finalBalances(boolean compared) {
-        return with(compared ? FinalBalances.Rule.MUST_DECIDE : null);
+        return with(compared ? FinalBalanceCheck.Rule.MUST_DECIDE : null);
     }
 
     /**
@@ -106,10 +106,10 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
      * @throws IllegalArgumentException if this checker does not know the accounts and their initial balance
      */
     public BankChecker finalBalancesWherePossible(boolean fresh) {
-        return with(fresh ? FinalBalances.Rule.FRESH : FinalBalances.Rule.MAY_BE_STALE);
+        return with(fresh ? FinalBalanceCheck.Rule.FRESH : FinalBalanceCheck.Rule.MAY_BE_STALE);
     }
 
-    private BankChecker with(FinalBalances.@Nullable Rule rule) {
+    private BankChecker with(FinalBalanceCheck.@Nullable Rule rule) {
         if (rule != null && accounts == 0) {
             throw new IllegalArgumentException("final-balances: needs the accounts and their initial balance");
         }
@@ -144,7 +144,7 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
     public String claim() {
         return (sagas ? "no final read" : "no read") + " showed money created or lost"
                 + (overdrafts ? "" : ", or a negative balance")
-                + (finalBalances == FinalBalances.Rule.MUST_DECIDE
+                + (finalBalances == FinalBalanceCheck.Rule.MUST_DECIDE
                         ? ", and the final balances match the transfers"
                         : "");
     }
@@ -190,7 +190,7 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
                 }
                 case "transfer" -> transfers.add(Transfer.of(operation));
                 default -> {
-                    if (!sagas || !operation.function().equals(SagaBalances.RUNNING)) {
+                    if (!sagas || !operation.function().equals(SettledSagaReads.RUNNING)) {
                         throw new MalformedOperation(operation + ": expected transfer or read");
                     }
                 }
@@ -214,13 +214,13 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
             details.put("excess of the last read", excess);
         }
         Verdict verdict = sagas
-                ? ofSagas(SagaBalances.of(operations), reads, transfers, details)
+                ? ofSagas(SettledSagaReads.of(operations), reads, transfers, details)
                 : ofReads(reads, transfers, details);
         return new Finding(name(), verdict, details);
     }
 
     private Verdict ofSagas(
-            SagaBalances last, List<BankRead> reads, List<Transfer> transfers, Map<String, Object> details) {
+            SettledSagaReads last, List<BankRead> reads, List<Transfer> transfers, Map<String, Object> details) {
         if (last.lack().isPresent()) {
             return Unknown.Kind.NO_FINAL_READ.because(last.lack().get());
         }
@@ -250,7 +250,7 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
     private Verdict ofReads(List<BankRead> reads, List<Transfer> transfers, Map<String, Object> details) {
         List<BankRead> wrong = reads.stream().filter(BankRead::isWrong).toList();
         return finalBalances != null && wrong.isEmpty()
-                ? new FinalBalances(Math.toIntExact(accounts), balance, transfers, finalBalances)
+                ? new FinalBalanceCheck(Math.toIntExact(accounts), balance, transfers, finalBalances)
                         .check(reads.stream().map(BankRead::operation).toList(), details)
                 : verdict(reads, wrong, transfers);
     }

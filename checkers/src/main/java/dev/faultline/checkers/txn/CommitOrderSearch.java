@@ -33,7 +33,7 @@ final class CommitOrderSearch {
 
     private final RegisterReadsFrom registers;
     private final Transactions transactions;
-    private final VersionOrders assumed;
+    private final AssumedVersionOrders assumed;
     private final Rule rule;
     private final Order level;
 
@@ -74,7 +74,8 @@ final class CommitOrderSearch {
      * @param rule a rule that can be decided by a single commit order
      * @param stepsMax the maximum number of edges to visit
      */
-    CommitOrderSearch(RegisterReadsFrom registers, VersionOrders assumed, Rule rule, Order level, long stepsMax) {
+    CommitOrderSearch(
+            RegisterReadsFrom registers, AssumedVersionOrders assumed, Rule rule, Order level, long stepsMax) {
         this.assumed = assumed;
         this.registers = registers;
         this.transactions = registers.transactions;

@@ -27,8 +27,8 @@ record IsolationWitness(
         String headline,
         Map<String, Integer> counts,
         String name,
-        Counterexample told,
-        Map<String, Counterexample> examples,
+        AnomalyDescription told,
+        Map<String, AnomalyDescription> examples,
         Optional<Isolation> kept)
         implements Witness, TellsOrder, Evidence.Source {
     private static final int CITED_MAX = 20;
@@ -41,8 +41,8 @@ record IsolationWitness(
             List<Anomaly> all,
             Map<String, Integer> counts,
             Optional<Isolation> kept) {
-        Counterexample example = shown.counterexample().get();
-        Map<String, Counterexample> examples = new LinkedHashMap<>(Map.of(shown.name(), example));
+        AnomalyDescription example = shown.counterexample().get();
+        Map<String, AnomalyDescription> examples = new LinkedHashMap<>(Map.of(shown.name(), example));
         for (Anomaly other : all) {
             if (examples.size() < EXAMPLES_MAX && !example.edges().isEmpty()) {
                 examples.computeIfAbsent(

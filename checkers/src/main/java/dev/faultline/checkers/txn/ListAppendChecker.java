@@ -34,8 +34,8 @@ public final class ListAppendChecker extends IsolationChecker {
     Finding analyze(History history) {
         ListVersionOrders lists = new ListVersionOrders(Transactions.of(history));
         SerialFastPath run = new SerialFastPath(lists);
-        IsolationFinding finding =
-                new IsolationFinding(level(), ReadAnomalies.of(lists, run), new ListLevelDecider(lists, run));
+        IsolationFindingBuilder finding = new IsolationFindingBuilder(
+                level(), ListReadAnomalies.of(lists, run), new ListLevelDecider(lists, run));
         if (!run.isWhole(Order.REALTIME)) {
             finding.addLostAppends(lists);
         }

@@ -117,7 +117,8 @@ final class ListLevelDecider implements LevelDecider {
     public Map<String, Object> cycles(Isolation broken) {
         Map<String, Object> kinds = new LinkedHashMap<>();
         if (broken.rule == Rule.ALL && lists.transactions.size() <= CLASSIFIED_MAX) {
-            EnumSet.range(Order.NONE, broken.order).forEach(order -> kinds.putAll(CycleKinds.of(core(order), order)));
+            EnumSet.range(Order.NONE, broken.order)
+                    .forEach(order -> kinds.putAll(CycleKindDetector.of(core(order), order)));
         }
         return kinds;
     }
@@ -187,7 +188,7 @@ final class ListLevelDecider implements LevelDecider {
             case CURSOR, SINGLE, SNAPSHOT, UPDATES, ALL -> LostUpdates.of(lists);
             case MONOTONIC -> FracturedReads.of(lists, true);
             case ATOMIC -> FracturedReads.of(lists, false);
-            case CAUSAL -> CausalReads.of(lists, level);
+            case CAUSAL -> MissedCausalAppendFinder.of(lists, level);
             default -> List.of();
         };
     }

@@ -44,7 +44,7 @@ public final class RangeChecker extends IsolationChecker {
     Finding analyze(History history) {
         RangeSteps steps = new RangeSteps(history);
         RangeDependencies dependencies = new RangeDependencies(steps);
-        Finding found = new IsolationFinding(
+        Finding found = new IsolationFindingBuilder(
                         level(), dependencies.anomalies(), new RangeLevelDecider(steps, dependencies))
                 .find(name(), dependencies.queries());
         return found.verdict().equals(Verdict.valid()) && !dependencies.anyMatch()

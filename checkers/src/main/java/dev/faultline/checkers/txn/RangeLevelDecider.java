@@ -74,12 +74,12 @@ final class RangeLevelDecider implements LevelDecider, AnomalyExplainer.Reasons 
             return cycle;
         }
         return new Anomaly(cycle.name().replace("-item", ""), cycle.size(), () -> {
-            Counterexample example = cycle.counterexample().get();
+            AnomalyDescription example = cycle.counterexample().get();
             String kind = example.shape().name();
             CycleDescription shape = new CycleDescription(
                     kind.isEmpty() ? "phantom" : "phantom " + kind,
                     example.shape().sentence());
-            return new Counterexample(
+            return new AnomalyDescription(
                     shape,
                     example.sentences(),
                     example.operations(),

@@ -10,14 +10,14 @@ import java.util.stream.IntStream;
 
 /**
  * Builds the dependencies between register transactions that need no search: wr edges from the reads-from relation, ww
- * edges from {@link VersionOrders}, and rw edges from a version's readers to the writers of versions known to be later.
+ * edges from {@link AssumedVersionOrders}, and rw edges from a version's readers to the writers of versions known to be later.
  * Every version is later than the initial one, and than the one that its writer read first. Other writes may lie in
  * between, so an rw edge can stand for an rw followed by ww edges, which no level treats differently.
  */
 final class RegisterDependencies {
     private RegisterDependencies() {}
 
-    static DependencyGraph of(RegisterReadsFrom registers, VersionOrders assumed, Order order) {
+    static DependencyGraph of(RegisterReadsFrom registers, AssumedVersionOrders assumed, Order order) {
         Transactions transactions = registers.transactions;
         DependencyGraph graph = new DependencyGraph(transactions.size());
         CausalVisibilityOrder.addReads(registers, graph);
@@ -40,7 +40,7 @@ final class RegisterDependencies {
     }
 
     /** A graph of versions with edges to those known to be later. */
-    private static DependencyGraph laterWriters(RegisterReadsFrom registers, VersionOrders assumed) {
+    private static DependencyGraph laterWriters(RegisterReadsFrom registers, AssumedVersionOrders assumed) {
         DependencyGraph later = new DependencyGraph(registers.writers.length);
         int written = registers.firstVersions[registers.transactions.size()];
         for (int version = 0; version < written; version++) {
@@ -79,7 +79,7 @@ final class RegisterDependencies {
      * Whether some order of the versions puts no rw on a cycle. It tries one: writers in the order of their known
      * dependencies, and where those leave a choice or form a cycle, in the order in which they began.
      */
-    static boolean hasOrderWithoutMisses(RegisterReadsFrom registers, VersionOrders assumed, Order order) {
+    static boolean hasOrderWithoutMisses(RegisterReadsFrom registers, AssumedVersionOrders assumed, Order order) {
         DependencyGraph known = of(registers, assumed, order);
         int size = registers.transactions.size();
         DynamicTopologicalOrder commits = new DynamicTopologicalOrder(known.nodes(), Long.MAX_VALUE);

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class RegisterEdgeExplainer implements AnomalyExplainer.Reasons {
     private final RegisterReadsFrom registers;
     private final Transactions transactions;
-    private final VersionOrders assumed;
+    private final AssumedVersionOrders assumed;
     private final @Nullable Isolation inferredFrom;
 
     /** Takes the level from which edges were inferred, or null if all edges are known dependencies. */
-    RegisterEdgeExplainer(RegisterReadsFrom registers, VersionOrders assumed, @Nullable Isolation inferredFrom) {
+    RegisterEdgeExplainer(RegisterReadsFrom registers, AssumedVersionOrders assumed, @Nullable Isolation inferredFrom) {
         this.inferredFrom = inferredFrom;
         this.assumed = assumed;
         this.registers = registers;

@@ -42,7 +42,7 @@ final class RegisterLevelDecider implements LevelDecider {
 
     private final RegisterReadsFrom registers;
     private final Transactions transactions;
-    private final VersionOrders assumed;
+    private final AssumedVersionOrders assumed;
 
     private final Map<Isolation, List<Anomaly>> decided = new EnumMap<>(Isolation.class);
     private boolean complete = true;
@@ -50,7 +50,7 @@ final class RegisterLevelDecider implements LevelDecider {
     RegisterLevelDecider(RegisterReadsFrom registers, Set<KeyOrder> keyOrders) {
         this.registers = registers;
         this.transactions = registers.transactions;
-        this.assumed = new VersionOrders(registers, keyOrders);
+        this.assumed = new AssumedVersionOrders(registers, keyOrders);
     }
 
     /**

@@ -58,8 +58,8 @@ public final class RwRegisterChecker extends IsolationChecker {
     @Override
     Finding analyze(History history) {
         RegisterReadsFrom registers = new RegisterReadsFrom(Transactions.ofRegisters(history, initial));
-        return new IsolationFinding(
-                        level(), RegisterAnomalies.of(registers), new RegisterLevelDecider(registers, keyOrders))
+        return new IsolationFindingBuilder(
+                        level(), RegisterReadAnomalies.of(registers), new RegisterLevelDecider(registers, keyOrders))
                 .find(name(), registers.answered());
     }
 }

@@ -274,7 +274,7 @@ class StoredTestTest {
         for (int i = 0; i < 5_000; i++) {
             byte[] damaged = whole.clone();
             damaged[random.nextInt(whole.length)] = (byte) random.nextInt(256);
-            Fressian values = new Fressian(ByteBuffer.wrap(damaged));
+            FressianDecoder values = new FressianDecoder(ByteBuffer.wrap(damaged));
             try {
                 while (values.hasMore()) {
                     values.value();

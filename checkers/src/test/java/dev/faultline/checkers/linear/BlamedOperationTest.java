@@ -67,7 +67,7 @@ class BlamedOperationTest {
             LinearizationSearch.Result result = TurnsOracle.judge(operations, oracle.model());
             Operation expected = BruteForce.firstMisfit(operations, oracle.initial(), oracle.specification());
             Operation found = result instanceof LinearizationSearch.Impossible impossible
-                    ? Violation.locate(null, operations, impossible, decider).misfit()
+                    ? KeyViolation.locate(null, operations, impossible, decider).misfit()
                     : null;
             assertThat(found).as("seed %d", seed).isEqualTo(expected);
         }

@@ -35,9 +35,9 @@ class StaleReadsTest {
                         Event.ok(1, "read", 1))
                 .judged());
 
-        StaleReads stale = Objects.requireNonNull(StaleReads.of(operations, decider()));
+        StalenessMeter stale = Objects.requireNonNull(StalenessMeter.of(operations, decider()));
 
-        assertThat(stale).isEqualTo(new StaleReads(OptionalInt.of(2), OptionalLong.of(3_001_000)));
+        assertThat(stale).isEqualTo(new StalenessMeter(OptionalInt.of(2), OptionalLong.of(3_001_000)));
         assertThat(stale.told()).isEqualTo("reads were up to 2 versions / 0.003001 s stale");
     }
 
@@ -46,7 +46,8 @@ class StaleReadsTest {
         List<Operation> operations = timed(History.of(Event.invoke(1, "read", null), Event.ok(1, "read", 9))
                 .judged());
 
-        assertThat(Objects.requireNonNull(StaleReads.of(operations, decider())).told())
+        assertThat(Objects.requireNonNull(StalenessMeter.of(operations, decider()))
+                        .told())
                 .isEmpty();
     }
 
@@ -77,7 +78,7 @@ class StaleReadsTest {
             if (BruteForce.isLinearizable(operations, null, BruteForce::register)) {
                 continue;
             }
-            StaleReads found = Objects.requireNonNull(StaleReads.of(operations, decider()));
+            StalenessMeter found = Objects.requireNonNull(StalenessMeter.of(operations, decider()));
             int versions = found.versions().orElse(20);
             assertThat(explainedBy(versions, operations))
                     .isEqualTo(found.versions().isPresent());

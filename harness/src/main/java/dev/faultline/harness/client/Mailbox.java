@@ -16,7 +16,7 @@ final class Mailbox {
     private static final int YIELDS = 16;
     private static final int SLEEPS_MAX = 64;
 
-    private volatile @Nullable Attempt waiting;
+    private volatile @Nullable InvocationAttempt waiting;
     private volatile @Nullable Thread sleeper;
 
     /** How many more times the consumer parks without yielding. Yielding in vain sets it to {@code penalty}. */
@@ -25,7 +25,7 @@ final class Mailbox {
     private int penalty;
 
     /** The consumer must have taken the previous attempt. */
-    void put(Attempt attempt) {
+    void put(InvocationAttempt attempt) {
         waiting = attempt;
         LockSupport.unpark(sleeper);
     }
@@ -33,12 +33,12 @@ final class Mailbox {
     /**
      * @param soon whether the next attempt may arrive within microseconds
      */
-    Attempt take(boolean soon) throws InterruptedException {
+    InvocationAttempt take(boolean soon) throws InterruptedException {
         if (soon) {
             linger();
         }
         while (!Thread.interrupted()) {
-            Attempt attempt = waiting;
+            InvocationAttempt attempt = waiting;
             if (attempt != null) {
                 waiting = null;
                 return attempt;

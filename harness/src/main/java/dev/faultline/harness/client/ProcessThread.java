@@ -26,7 +26,7 @@ final class ProcessThread {
     private final Thread carrier;
 
     /** Only the caller's thread accesses this field. */
-    private @Nullable Attempt latest;
+    private @Nullable InvocationAttempt latest;
 
     private volatile boolean ended;
     private @Nullable ClientProcess client;
@@ -47,7 +47,7 @@ final class ProcessThread {
         return idle && !ended && process == invocation.process();
     }
 
-    void perform(Attempt attempt) {
+    void perform(InvocationAttempt attempt) {
         latest = attempt;
         attempts.put(attempt);
     }
@@ -70,7 +70,7 @@ final class ProcessThread {
         try {
             boolean rushed = false;
             while (!ended) {
-                Attempt attempt = attempts.take(rushed);
+                InvocationAttempt attempt = attempts.take(rushed);
                 rushed = attempt.isRushed();
                 attempt(attempt);
             }
@@ -81,7 +81,7 @@ final class ProcessThread {
         }
     }
 
-    private void attempt(Attempt attempt) {
+    private void attempt(InvocationAttempt attempt) {
         ClientProcess opened = client != null ? client : open(attempt);
         if (opened == null || !attempt.mayBeSent()) {
             return;
@@ -90,7 +90,7 @@ final class ProcessThread {
         try {
             completion = Objects.requireNonNull(opened.invoke(attempt.invocation()), "the client returned nothing");
         } catch (Throwable e) {
-            completion = FailureOutcome.thrown(attempt.invocation(), e);
+            completion = FailureClassifier.thrown(attempt.invocation(), e);
         }
         if (completion.outcome() == Outcome.INFO) {
             // Set this before delivering the completion, which may trigger the next invocation at once.
@@ -101,13 +101,13 @@ final class ProcessThread {
         }
     }
 
-    private @Nullable ClientProcess open(Attempt attempt) {
+    private @Nullable ClientProcess open(InvocationAttempt attempt) {
         try {
             client = factory.open(process, thread);
             backOff.reset();
         } catch (Throwable e) {
             if (attempt.settleUnsent()) {
-                Completion completion = FailureOutcome.notOpened(attempt.invocation(), e);
+                Completion completion = FailureClassifier.notOpened(attempt.invocation(), e);
                 // Delay the completion, so that the client does not immediately retry a node that is down.
                 scheduler.at(scheduler.nanos() + backOff.next().toNanos(), () -> attempt.deliver(completion));
             }

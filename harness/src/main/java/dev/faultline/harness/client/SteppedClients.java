@@ -38,7 +38,7 @@ public final class SteppedClients implements Clients {
     @Override
     public void invoke(Invocation invocation, Consumer<Completion> done) {
         VirtualTimeProcess carrier = carrier(invocation);
-        Attempt attempt = new Attempt(invocation, done);
+        InvocationAttempt attempt = new InvocationAttempt(invocation, done);
         long end = scheduler.nanos() + timeout.plus(grace).toNanos();
         scheduler.at(end, () -> giveUp(attempt, carrier));
         carrier.perform(attempt);
@@ -57,10 +57,10 @@ public final class SteppedClients implements Clients {
         return fresh;
     }
 
-    private void giveUp(Attempt attempt, VirtualTimeProcess carrier) {
+    private void giveUp(InvocationAttempt attempt, VirtualTimeProcess carrier) {
         if (attempt.settleSent()) {
             carrier.end();
-            attempt.deliver(FailureOutcome.timedOut(attempt.invocation(), timeout));
+            attempt.deliver(FailureClassifier.timedOut(attempt.invocation(), timeout));
         }
     }
 

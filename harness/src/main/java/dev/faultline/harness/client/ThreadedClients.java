@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Blocking clients on real time: each logical process has its own connection and Java thread. An invocation that times
- * out is abandoned together with its process, and a late answer is ignored. {@link FailureOutcome} decides what a
+ * out is abandoned together with its process, and a late answer is ignored. {@link FailureClassifier} decides what a
  * failure means.
  */
 public final class ThreadedClients implements Clients {
@@ -33,7 +33,7 @@ public final class ThreadedClients implements Clients {
     private boolean watching;
 
     /** The time at which a thread's latest attempt is abandoned. */
-    private record Deadline(long nanos, Attempt attempt) {}
+    private record Deadline(long nanos, InvocationAttempt attempt) {}
 
     /**
      * @param timeout the time limit of an operation, which the client should enforce itself
@@ -62,7 +62,7 @@ public final class ThreadedClients implements Clients {
             busy.decrementAndGet();
             done.accept(completion);
         };
-        Attempt attempt = new Attempt(invocation, counted, rushed);
+        InvocationAttempt attempt = new InvocationAttempt(invocation, counted, rushed);
         carrier.perform(attempt);
         if (attempt.isRushed() && ++sinceYield >= Math.max(ROUND_MIN, threads.size())) {
             sinceYield = 0;
@@ -114,13 +114,13 @@ public final class ThreadedClients implements Clients {
         return fresh;
     }
 
-    private void giveUp(Attempt attempt, ProcessThread carrier) {
+    private void giveUp(InvocationAttempt attempt, ProcessThread carrier) {
         if (attempt.settleUnsent()) {
             carrier.end();
-            attempt.deliver(FailureOutcome.notOpenedInTime(attempt.invocation(), timeout));
+            attempt.deliver(FailureClassifier.notOpenedInTime(attempt.invocation(), timeout));
         } else if (attempt.settleSent()) {
             carrier.end();
-            attempt.deliver(FailureOutcome.timedOut(attempt.invocation(), timeout));
+            attempt.deliver(FailureClassifier.timedOut(attempt.invocation(), timeout));
         }
     }
 

@@ -21,7 +21,7 @@ final class VirtualTimeProcess {
     private final Scheduler scheduler;
     private final Answers answers;
     private final BackOff backOff = new BackOff();
-    private @Nullable Attempt latest;
+    private @Nullable InvocationAttempt latest;
     private @Nullable Conversation<Completion> conversation;
     private @Nullable ClientProcess client;
     private boolean ended;
@@ -40,7 +40,7 @@ final class VirtualTimeProcess {
         return idle && !ended && process == invocation.process();
     }
 
-    void perform(Attempt attempt) {
+    void perform(InvocationAttempt attempt) {
         latest = attempt;
         ClientProcess opened = client != null ? client : open(attempt);
         if (opened == null || !attempt.mayBeSent()) {
@@ -55,12 +55,12 @@ final class VirtualTimeProcess {
 
             @Override
             public void thrown(Throwable failure) {
-                settle(attempt, FailureOutcome.thrown(invocation, failure));
+                settle(attempt, FailureClassifier.thrown(invocation, failure));
             }
         });
     }
 
-    private void settle(Attempt attempt, Completion completion) {
+    private void settle(InvocationAttempt attempt, Completion completion) {
         if (attempt.settleSent()) {
             if (completion.outcome() == Outcome.INFO) {
                 end();
@@ -69,13 +69,13 @@ final class VirtualTimeProcess {
         }
     }
 
-    private @Nullable ClientProcess open(Attempt attempt) {
+    private @Nullable ClientProcess open(InvocationAttempt attempt) {
         try {
             client = factory.open(process, thread);
             backOff.reset();
         } catch (Exception e) {
             if (attempt.settleUnsent()) {
-                Completion completion = FailureOutcome.notOpened(attempt.invocation(), e);
+                Completion completion = FailureClassifier.notOpened(attempt.invocation(), e);
                 // Delay the completion, so that the client does not immediately retry a node that is down.
                 scheduler.at(scheduler.nanos() + backOff.next().toNanos(), () -> attempt.deliver(completion));
             }

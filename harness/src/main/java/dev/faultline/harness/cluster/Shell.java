@@ -1,6 +1,6 @@
 package dev.faultline.harness.cluster;
 
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 public interface Shell {
 
     /** Long enough for any small command on a healthy node: 10 s, times {@code FAULTLINE_TIMEOUT_FACTOR}. */
-    Duration PATIENCE = Timeouts.seconds(10);
+    Duration PATIENCE = TimeoutScaling.seconds(10);
 
     /**
      * Runs one command, and passes each argument unchanged, whatever characters it contains. A command that exceeds the

@@ -3,7 +3,7 @@ package dev.faultline.harness.fault;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -59,6 +59,6 @@ public record Field(Cluster cluster, SystemUnderTest system, Options options, Cl
      * except in a simulation, whose runs must be the same on every machine.
      */
     public Duration timeout(Duration base) {
-        return cluster.virtualTime().isPresent() ? base : Timeouts.scaled(base);
+        return cluster.virtualTime().isPresent() ? base : TimeoutScaling.scaled(base);
     }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.harness.fault;
 
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.internal.HasRestartPolicies;
-import dev.faultline.harness.internal.legacy.OldRecords;
+import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
+import dev.faultline.harness.internal.legacy.OldRecordInference;
 import dev.faultline.harness.store.FaultsRecord.Crash;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import java.util.ArrayList;
@@ -137,7 +137,7 @@ public final class Watch {
     /** @deprecated Use {@link #crashes}, which does not depend on the wording. */
     @Deprecated(since = "0.6")
     public static boolean isCrash(String incident) {
-        return OldRecords.crashedNode(incident).isPresent();
+        return OldRecordInference.crashedNode(incident).isPresent();
     }
 
     private NodeSnapshot observe(Node node) {
@@ -149,7 +149,7 @@ public final class Watch {
     }
 
     private String exitCode(Node node) {
-        OptionalInt code = field.cluster() instanceof HasRestartPolicies containers
+        OptionalInt code = field.cluster() instanceof DeclaresRestartPolicies containers
                 ? containers.exitCode(node)
                 : OptionalInt.empty();
         return code.isPresent() ? "with code " + code.getAsInt() + " " : "";

@@ -30,7 +30,7 @@ public final class Context {
     private final long seed;
 
     private final ScopeState memory;
-    private final RunLog log;
+    private final GeneratorLogWriter log;
 
     private Context(
             long now,
@@ -40,7 +40,7 @@ public final class Context {
             long[] processes,
             long seed,
             ScopeState memory,
-            RunLog log) {
+            GeneratorLogWriter log) {
         this.now = now;
         this.all = all;
         this.free = free;
@@ -65,7 +65,7 @@ public final class Context {
         for (int i = 0; i <= clients; i++) {
             processes[i] = i - 1L;
         }
-        return new Context(0, all, all, clients, processes, seed.value(), ScopeState.EMPTY, new RunLog());
+        return new Context(0, all, all, clients, processes, seed.value(), ScopeState.EMPTY, new GeneratorLogWriter());
     }
 
     /** Nanoseconds on the run's clock. */

@@ -24,7 +24,7 @@ record Trace(String name, Threads open, Generator inner) implements Generator {
     @Override
     public Generator completed(Context context, Invocation invocation, Completion completion) {
         if (open.contains(invocation.thread())) {
-            RunLog.log(context.now(), line(invocation, completion));
+            GeneratorLogWriter.log(context.now(), line(invocation, completion));
         }
         return new Trace(name, open.without(invocation.thread()), inner.completed(context, invocation, completion));
     }

@@ -22,12 +22,12 @@ final class ConnectivityCheck {
     private static final String PROBE = "faultline-probe";
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-    private final List<Host> hosts;
+    private final List<HostConnection> hosts;
     private final Ports ports;
     private final SortedSet<Integer> open;
     private final Clock clock;
 
-    ConnectivityCheck(List<Host> hosts, Ports ports, Clock clock) {
+    ConnectivityCheck(List<HostConnection> hosts, Ports ports, Clock clock) {
         this.hosts = hosts;
         this.ports = ports;
         this.open = SharedHost.open(ports, hosts.size());
@@ -35,11 +35,11 @@ final class ConnectivityCheck {
     }
 
     /** The configuration files that list the run's participants and ports for a host, by file name. */
-    Map<String, String> files(Host host) {
+    Map<String, String> files(HostConnection host) {
         Map<String, String> files = new TreeMap<>();
         files.put("self", host.address());
         files.put("client", host.client());
-        files.put("hosts", lines(hosts.stream().map(Host::address).toList()));
+        files.put("hosts", lines(hosts.stream().map(HostConnection::address).toList()));
         files.put("ports", lines(SharedHost.systems(ports)));
         files.put("peer-ports", lines(ports.peer()));
         files.put("taken", lines(SharedHost.inner()) + lines(open));
@@ -56,17 +56,17 @@ final class ConnectivityCheck {
      * @throws ProviderException with a one-line message that names the firewall, if traffic is blocked
      */
     void hold() {
-        AllAtOnce.each(hosts, Host::meet);
+        AllAtOnce.each(hosts, HostConnection::meet);
         AllAtOnce.each(hosts, this::requireOpen);
     }
 
-    private void requireOpen(Host host) {
+    private void requireOpen(HostConnection host) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host.name(), open.last()), (int) TIMEOUT.toMillis());
         } catch (IOException e) {
             throw keptOut("this machine", host, "TCP port " + open.last());
         }
-        for (Host other : hosts) {
+        for (HostConnection other : hosts) {
             if (!other.equals(host)
                     && !other.exec(PROBE, "delay", host.address(), "--count", "1", "--tcp", "" + open.last())
                             .ok()) {
@@ -77,7 +77,7 @@ final class ConnectivityCheck {
     }
 
     /** The probes send datagrams continuously. */
-    private void requireDatagrams(Host host) {
+    private void requireDatagrams(HostConnection host) {
         long deadline = clock.nanos() + TIMEOUT.toNanos();
         List<String> silent = silent(host);
         while (!silent.isEmpty() && clock.nanos() < deadline) {
@@ -90,7 +90,7 @@ final class ConnectivityCheck {
     }
 
     /** The peers from which the host has received no datagram. */
-    private static List<String> silent(Host host) {
+    private static List<String> silent(HostConnection host) {
         Shell.Result counts = host.exec(PROBE, "counts", "0", Long.toString(Long.MAX_VALUE));
         return counts.orThrow()
                 .lines()
@@ -109,7 +109,7 @@ final class ConnectivityCheck {
         }
     }
 
-    private ProviderException keptOut(String who, Host host, String port) {
+    private ProviderException keptOut(String who, HostConnection host, String port) {
         String walls = host.exec("faultline-host", "walls").out().lines().collect(Collectors.joining(", "));
         return host.refused(
                 "%s cannot reach it at %s%s: for a run, open TCP ports %d to %d to this machine and the other hosts, and UDP port 7470 to the other hosts"

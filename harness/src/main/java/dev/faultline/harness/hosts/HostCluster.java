@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
 
 /** A cluster of existing hosts, which are restored when it is closed. */
 final class HostCluster implements Cluster {
-    private final List<Host> hosts;
+    private final List<HostConnection> hosts;
     private final List<Node> nodes;
     private final LeaseRenewal renewal;
     private final ProxiedNetwork network;
 
-    private HostCluster(List<Host> hosts, List<Node> nodes, LeaseRenewal renewal, ProxiedNetwork network) {
+    private HostCluster(List<HostConnection> hosts, List<Node> nodes, LeaseRenewal renewal, ProxiedNetwork network) {
         this.hosts = hosts;
         this.nodes = nodes;
         this.renewal = renewal;
@@ -31,11 +31,12 @@ final class HostCluster implements Cluster {
     }
 
     /** Takes over the hosts. If that fails, it restores all of them. */
-    static HostCluster on(List<Host> hosts, HostTools tools, Map<String, String> service, Ports ports, Clock clock) {
+    static HostCluster on(
+            List<HostConnection> hosts, HostTools tools, Map<String, String> service, Ports ports, Clock clock) {
         ConnectivityCheck check = new ConnectivityCheck(hosts, ports, clock);
         LeaseRenewal renewal = new LeaseRenewal();
         try {
-            AllAtOnce.each(hosts, Host::claim);
+            AllAtOnce.each(hosts, HostConnection::claim);
             renewal.begin(hosts);
             // Check all hosts first, so that no service is stopped needlessly if one host is unsuitable.
             AllAtOnce.each(hosts, host -> {
@@ -44,7 +45,7 @@ final class HostCluster implements Cluster {
                 host.equip(tools, files);
             });
             check.hold();
-            AllAtOnce.each(hosts, Host::begin);
+            AllAtOnce.each(hosts, HostConnection::begin);
             List<Integer> numbers = IntStream.range(0, hosts.size()).boxed().toList();
             Map<Integer, Integer> entrances = SharedHost.entrances(ports, hosts.size());
             List<Node> nodes =
@@ -68,15 +69,15 @@ final class HostCluster implements Cluster {
      *
      * @throws ProviderException if a host could not be fully restored
      */
-    static void giveBack(List<Host> hosts) {
-        List<Host> undone = new CopyOnWriteArrayList<>();
+    static void giveBack(List<HostConnection> hosts) {
+        List<HostConnection> undone = new CopyOnWriteArrayList<>();
         try {
             AllAtOnce.each(hosts, host -> {
                 host.undo();
                 undone.add(host);
             });
         } finally {
-            AllAtOnce.each(undone, Host::leave);
+            AllAtOnce.each(undone, HostConnection::leave);
         }
     }
 
@@ -102,7 +103,9 @@ final class HostCluster implements Cluster {
 
     @Override
     public String standing() {
-        return "are " + String.join(" ", hosts.stream().map(Host::name).toList()) + ", in use until the end of the run";
+        return "are "
+                + String.join(" ", hosts.stream().map(HostConnection::name).toList())
+                + ", in use until the end of the run";
     }
 
     @Override
@@ -119,7 +122,7 @@ final class HostCluster implements Cluster {
     public Map<String, String> environment() {
         Map<String, String> environment = new TreeMap<>();
         for (int i = 0; i < hosts.size(); i++) {
-            Host host = hosts.get(i);
+            HostConnection host = hosts.get(i);
             environment.put("host." + nodes.get(i), host.name() + " " + host.address() + ", " + host.description());
         }
         return environment;
@@ -131,7 +134,7 @@ final class HostCluster implements Cluster {
         try {
             giveBack(hosts);
         } finally {
-            hosts.forEach(Host::close);
+            hosts.forEach(HostConnection::close);
         }
     }
 }

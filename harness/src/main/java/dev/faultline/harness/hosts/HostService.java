@@ -70,7 +70,7 @@ public record HostService(String unit, String command, String program, String da
      * @param hosts the number of hosts
      */
     public SystemUnderTest of(SystemUnderTest system, int hosts) {
-        return HostedSystem.of(system, this, hosts);
+        return HostedSystemProxy.of(system, this, hosts);
     }
 
     /** Whether a service is specified. Otherwise the system starts its own program. */

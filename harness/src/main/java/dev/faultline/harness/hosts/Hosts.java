@@ -100,11 +100,11 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
      * @throws ProviderException when another run is on one of them, or one cannot be reached
      */
     public List<String> sweep() {
-        List<Host> hosts = reached();
+        List<HostConnection> hosts = reached();
         try {
             return cleanUp(hosts);
         } finally {
-            hosts.forEach(Host::close);
+            hosts.forEach(HostConnection::close);
         }
     }
 
@@ -118,7 +118,7 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
         if (service.unit().isEmpty()) {
             return List.of();
         }
-        List<Host> hosts = reached();
+        List<HostConnection> hosts = reached();
         try {
             return hosts.stream()
                     .flatMap(host -> host.onFailure(service.unit())
@@ -127,28 +127,28 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
                                     host + ": each kill of " + service.unit() + " starts " + units + " (OnFailure=)"))
                     .toList();
         } finally {
-            hosts.forEach(Host::close);
+            hosts.forEach(HostConnection::close);
         }
     }
 
-    private static List<String> cleanUp(List<Host> hosts) {
-        List<Boolean> left = AllAtOnce.map(hosts, Host::isLeftover);
-        List<Host> leftovers =
+    private static List<String> cleanUp(List<HostConnection> hosts) {
+        List<Boolean> left = AllAtOnce.map(hosts, HostConnection::isLeftover);
+        List<HostConnection> leftovers =
                 hosts.stream().filter(host -> left.get(hosts.indexOf(host))).toList();
         HostCluster.giveBack(leftovers);
-        return leftovers.stream().map(Host::name).toList();
+        return leftovers.stream().map(HostConnection::name).toList();
     }
 
-    private List<Host> reached() {
-        List<Host> reached = new CopyOnWriteArrayList<>();
+    private List<HostConnection> reached() {
+        List<HostConnection> reached = new CopyOnWriteArrayList<>();
         try {
             return AllAtOnce.map(logins, login -> {
-                Host host = Host.reached(login.address(), login, clock);
+                HostConnection host = HostConnection.reached(login.address(), login, clock);
                 reached.add(host);
                 return host;
             });
         } catch (ProviderException e) {
-            reached.forEach(Host::close);
+            reached.forEach(HostConnection::close);
             throw e;
         }
     }
@@ -158,14 +158,14 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
         if (nodes != logins.size()) {
             throw new ProviderException("--nodes: must be " + logins.size() + ", the number of hosts", null);
         }
-        List<Host> hosts = reached();
+        List<HostConnection> hosts = reached();
         try {
             requireDisjoint(hosts);
             hosts.forEach(host -> requireDisjoint(host, ports));
             cleanUp(hosts);
             return HostCluster.on(hosts, tools, files(), ports, clock);
         } catch (RuntimeException e) {
-            hosts.forEach(Host::close);
+            hosts.forEach(HostConnection::close);
             throw e;
         }
     }
@@ -180,7 +180,7 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
     }
 
     /** Partitions block traffic by port, so the system must not use the SSH port. */
-    private static void requireDisjoint(Host host, Ports ports) {
+    private static void requireDisjoint(HostConnection host, Ports ports) {
         try {
             host.shared().requireApart(ports);
         } catch (IllegalArgumentException e) {
@@ -189,8 +189,8 @@ public record Hosts(List<UserLogin> logins, HostService service, HostTools tools
     }
 
     /** Client traffic is distinguished from peer traffic by its source address, so all addresses must differ. */
-    private static void requireDisjoint(List<Host> hosts) {
-        Set<String> addresses = hosts.stream().map(Host::address).collect(Collectors.toSet());
+    private static void requireDisjoint(List<HostConnection> hosts) {
+        Set<String> addresses = hosts.stream().map(HostConnection::address).collect(Collectors.toSet());
         if (addresses.size() < hosts.size()) {
             throw new ProviderException("--hosts: two names lead to the same host", null);
         }

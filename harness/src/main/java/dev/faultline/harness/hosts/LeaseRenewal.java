@@ -18,13 +18,13 @@ final class LeaseRenewal {
     private final CountDownLatch ended = new CountDownLatch(1);
 
     /** Uses one thread per host, so that a host that hangs does not delay the others. */
-    void begin(List<Host> hosts) {
-        for (Host host : hosts) {
+    void begin(List<HostConnection> hosts) {
+        for (HostConnection host : hosts) {
             DaemonThreads.start("faultline-renewal-" + host, () -> renewUntilEnded(host));
         }
     }
 
-    private void renewUntilEnded(Host host) {
+    private void renewUntilEnded(HostConnection host) {
         try {
             String problem = "";
             while (!ended.await(problem.isEmpty() ? SECONDS : 1, TimeUnit.SECONDS)) {
@@ -42,7 +42,7 @@ final class LeaseRenewal {
     /**
      * Returns the error, or "" on success. If a host has restored itself, the run reports that as a changed network.
      */
-    private static String renewed(Host host) {
+    private static String renewed(HostConnection host) {
         try {
             host.renew();
             return "";

@@ -27,7 +27,7 @@ import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -247,18 +247,18 @@ final class ImageSystem
 
     @Override
     public Optional<Process> process(Node node) {
-        if (hosts.get(node) instanceof ManagedProcesses managed) {
+        if (hosts.get(node) instanceof HasProcessSupervisor managed) {
             return managed.process(node);
         }
         if (hosts.get(node) instanceof HasPidNamespaces namespaces) {
             namespaces.awaitStart(node);
         }
-        return GuestProcesses.first(node);
+        return ContainerProcessFinder.first(node);
     }
 
     @Override
     public List<Process> others(Node node, Process first) {
-        return GuestProcesses.others(node, first);
+        return ContainerProcessFinder.others(node, first);
     }
 
     @Override

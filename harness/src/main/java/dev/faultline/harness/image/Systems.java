@@ -66,7 +66,7 @@ public final class Systems {
     /** Builds the image from a directory with a Dockerfile before the nodes are created. */
     public static Systems dockerfile(Path folder) {
         Path place = folder.toAbsolutePath().normalize();
-        BuiltGuest built = new BuiltGuest(place);
+        LazilyBuiltImage built = new LazilyBuiltImage(place);
         return of(String.valueOf(place.getFileName()), built).images(built::imageIds);
     }
 

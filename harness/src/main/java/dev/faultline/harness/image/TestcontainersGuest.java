@@ -37,7 +37,7 @@ final class TestcontainersGuest<C extends GenericContainer<?>> implements Guest 
     public void configure(CreateContainerCmd command, Node node, Cluster cluster) {
         perNode.configure(container, node, cluster);
         TestcontainersInternals.configure(container);
-        UnsupportedSettings.require(container);
+        UnsupportedSettingCheck.require(container);
         // Do not mask a password that is part of the image's name, such as postgres: it is in all paths and logs
         // anyway.
         container.getEnvMap().forEach((name, value) -> {
@@ -72,7 +72,7 @@ final class TestcontainersGuest<C extends GenericContainer<?>> implements Guest 
                         + ": returns a new command; it must modify the command that it is given");
             }
         }
-        UnsupportedSettings.require(command);
+        UnsupportedSettingCheck.require(command);
         target = new NodeWaitTarget(node, cluster, container.getExposedPorts());
     }
 

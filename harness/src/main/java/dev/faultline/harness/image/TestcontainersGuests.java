@@ -27,7 +27,7 @@ final class TestcontainersGuests<C extends GenericContainer<?>> {
         this.containers = containers;
         this.perNode = perNode;
         this.sample = containers.get();
-        UnsupportedSettings.require(sample);
+        UnsupportedSettingCheck.require(sample);
     }
 
     String image() {

@@ -1,6 +1,6 @@
 package dev.faultline.harness.image;
 
-import dev.faultline.harness.internal.TestcontainersVersion;
+import dev.faultline.harness.internal.TestcontainersVersionHint;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -104,6 +104,6 @@ final class TestcontainersInternals {
     }
 
     private static IllegalStateException mismatch(Class<?> type, String member, Exception e) {
-        return new IllegalStateException(TestcontainersVersion.mismatch(type.getSimpleName() + "." + member), e);
+        return new IllegalStateException(TestcontainersVersionHint.mismatch(type.getSimpleName() + "." + member), e);
     }
 }

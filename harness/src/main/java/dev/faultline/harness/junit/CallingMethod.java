@@ -55,7 +55,7 @@ final class CallingMethod {
     private static List<StackFrame> frames() {
         Set<Class<?>> own = Set.of(
                 CallingMethod.class,
-                RecordedResults.class,
+                TestHistorySession.class,
                 SerialRunExecutor.class,
                 Chaos.class,
                 ChaosContainers.class);

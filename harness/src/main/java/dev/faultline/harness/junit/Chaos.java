@@ -6,14 +6,14 @@ import dev.faultline.harness.client.Write;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.generator.Pacing;
-import dev.faultline.harness.junit.internal.LambdaLoad;
+import dev.faultline.harness.junit.internal.LambdaWorkload;
 import dev.faultline.harness.junit.internal.SharedClient;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
-import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.CheckResultRecord.When;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.UserAssertions;
+import dev.faultline.harness.system.internal.UserAssertionDetector;
 import dev.faultline.harness.time.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,7 +100,7 @@ public final class Chaos {
 
     /** Like {@link ChaosContainers#test(Write)}, for a system that Faultline starts. */
     public static Chaos load(SystemUnderTest system, Application<Write> application) {
-        return test(system, new LambdaLoad(), cluster -> application.start(cluster)::write);
+        return test(system, new LambdaWorkload(), cluster -> application.start(cluster)::write);
     }
 
     /** Like {@link ChaosContainers#repeat}, for a system that Faultline starts. */
@@ -285,12 +285,12 @@ public final class Chaos {
      *     method that returns a boolean is not ambiguous.
      */
     public Chaos always(String name, Block assertions, Void... none) {
-        return always(name, cluster -> JavaChecks.passes(assertions));
+        return always(name, cluster -> LambdaChecks.passes(assertions));
     }
 
     /** Like {@link #always(String, Block, Void...)}, for a single assertion. */
     public Chaos always(String name, Assertion assertion, Void... none) {
-        return always(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
+        return always(name, () -> UserAssertionDetector.requireAsserted(assertion.evaluate()));
     }
 
     /** Like {@link #always(String, Callable)}, for a check that needs the nodes. */
@@ -305,12 +305,12 @@ public final class Chaos {
 
     /** Like {@link #eventually(String, Callable)}, for a check that only asserts. */
     public Chaos eventually(String name, Block assertions, Void... none) {
-        return eventually(name, cluster -> JavaChecks.passes(assertions));
+        return eventually(name, cluster -> LambdaChecks.passes(assertions));
     }
 
     /** Like {@link #eventually(String, Block, Void...)}, for a single assertion. */
     public Chaos eventually(String name, Assertion assertion, Void... none) {
-        return eventually(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
+        return eventually(name, () -> UserAssertionDetector.requireAsserted(assertion.evaluate()));
     }
 
     /** Like {@link #eventually(String, Callable)}, for a check that needs the nodes. */
@@ -325,12 +325,12 @@ public final class Chaos {
 
     /** Like {@link #sometimes(String, Callable)}, for a check that only asserts. */
     public Chaos sometimes(String name, Block assertions, Void... none) {
-        return sometimes(name, cluster -> JavaChecks.passes(assertions));
+        return sometimes(name, cluster -> LambdaChecks.passes(assertions));
     }
 
     /** Like {@link #sometimes(String, Block, Void...)}, for a single assertion. */
     public Chaos sometimes(String name, Assertion assertion, Void... none) {
-        return sometimes(name, () -> UserAssertions.requireAsserted(assertion.evaluate()));
+        return sometimes(name, () -> UserAssertionDetector.requireAsserted(assertion.evaluate()));
     }
 
     /** Like {@link #sometimes(String, Callable)}, for a check that needs the nodes. */
@@ -350,7 +350,7 @@ public final class Chaos {
 
     /** Like {@link #control(String, Block)}, for a control that needs the nodes. */
     public Chaos control(String check, Control control) {
-        return set(Setting.CHECKS, JavaChecks.withControl(settings.get(Setting.CHECKS), check, control));
+        return set(Setting.CHECKS, LambdaChecks.withControl(settings.get(Setting.CHECKS), check, control));
     }
 
     /** Lets controls run on nodes that outlive the run, such as a test's own containers. The damage stays in them. */
@@ -359,7 +359,7 @@ public final class Chaos {
     }
 
     private Chaos check(String name, When when, Condition condition) {
-        return set(Setting.CHECKS, JavaChecks.withCheck(settings.get(Setting.CHECKS), name, when, condition));
+        return set(Setting.CHECKS, LambdaChecks.withCheck(settings.get(Setting.CHECKS), name, when, condition));
     }
 
     /** The expected verdict. It is stored with the run, and {@link #run()} throws an {@link AssertionError} on any other. */
@@ -426,7 +426,7 @@ public final class Chaos {
     }
 
     private dev.faultline.harness.run.Test resolve() {
-        TestedLibrary.warnOnce();
+        UntestedVersionWarning.warnOnce();
         long chosen = Optional.ofNullable(seed)
                 .or(() -> Optional.ofNullable(PropertySettings.SEED_OF_METHOD.get()))
                 .or(PropertySettings::seed)

@@ -10,11 +10,11 @@ import dev.faultline.harness.cluster.docker.DockerProvider;
 import dev.faultline.harness.cluster.docker.Images;
 import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.junit.internal.AttachedCluster;
-import dev.faultline.harness.junit.internal.AttachedContainers;
 import dev.faultline.harness.junit.internal.AttachedSystem;
 import dev.faultline.harness.junit.internal.ContainerGroups;
-import dev.faultline.harness.junit.internal.LambdaLoad;
 import dev.faultline.harness.junit.internal.LambdaQueue;
+import dev.faultline.harness.junit.internal.LambdaWorkload;
+import dev.faultline.harness.junit.internal.ProxiedTestContainers;
 import dev.faultline.harness.junit.internal.ScopedFaults;
 import dev.faultline.harness.junit.internal.SharedClient;
 import dev.faultline.harness.option.Words;
@@ -60,7 +60,7 @@ public final class ChaosContainers {
     private static final String UNCOMMITTED =
             "; if the test has an open transaction, as with @Transactional, commit it";
 
-    private final AttachedContainers containers = new AttachedContainers(ChaosContainers::images);
+    private final ProxiedTestContainers containers = new ProxiedTestContainers(ChaosContainers::images);
     private final ContainerGroups groups = new ContainerGroups();
     private @Nullable ScopedFaults blockFaults;
 
@@ -201,7 +201,7 @@ public final class ChaosContainers {
      * @param lease how long the application holds a lock that is not released
      */
     public Chaos lock(Duration lease, Acquire acquire, Release release) {
-        LockLoad load = new LockLoad(lease, acquire, release);
+        LockContentionLoad load = new LockContentionLoad(lease, acquire, release);
         return repeat(load).sometimes("a held lock was refused", load::wasContended);
     }
 
@@ -221,7 +221,7 @@ public final class ChaosContainers {
 
     /** Like {@link #repeat}, but a failed assertion counts only outside the warm-up, faults and the recovery time after them. */
     public Chaos test(Write load) {
-        return test(new LambdaLoad(), load::write);
+        return test(new LambdaWorkload(), load::write);
     }
 
     /**

@@ -101,7 +101,7 @@ final class ChaosExtension
             String name = context.getRequiredTestClass().getName() + "#"
                     + context.getRequiredTestMethod().getName()
                     + (cell == null || cell.settings().isEmpty() ? "" : " [" + cell.matrix() + "]");
-            RecordedResults.addMethod(name, test, store.get(ChaosRun.class, ChaosRun.class), failure);
+            TestHistorySession.addMethod(name, test, store.get(ChaosRun.class, ChaosRun.class), failure);
         }
     }
 
@@ -129,7 +129,7 @@ final class ChaosExtension
     }
 
     private static ChaosMethod suite(ExtensionContext context) {
-        TestedLibrary.warnOnce();
+        UntestedVersionWarning.warnOnce();
         return ChaosMethod.of(context.getRequiredTestClass(), context.getRequiredTestMethod())
                 .orElseThrow(() -> new ExtensionConfigurationException("no @ChaosTest on " + context.getTestClass()));
     }

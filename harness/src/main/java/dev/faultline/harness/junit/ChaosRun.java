@@ -1,15 +1,15 @@
 package dev.faultline.harness.junit;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.harness.internal.RecordedHistory;
+import dev.faultline.harness.internal.RecordedHistoryReader;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.VerdictLines;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.store.internal.VerdictDetailLines;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +54,7 @@ public record ChaosRun(TestRecord test, VerdictRecord verdict, FaultsRecord faul
 
     /** Reads the history: the invocation and completion of every operation. */
     public History history() {
-        return RecordedHistory.read(folder.history());
+        return RecordedHistoryReader.read(folder.history());
     }
 
     /**
@@ -80,12 +80,12 @@ public record ChaosRun(TestRecord test, VerdictRecord verdict, FaultsRecord faul
         StringBuilder text = new StringBuilder(shown.verdict().toUpperCase(Locale.ROOT))
                 .append("  ")
                 .append(shown.sentence());
-        VerdictLines.of(shown, shown.story())
+        VerdictDetailLines.of(shown, shown.story())
                 .forEach(line -> text.append("\n  ").append(line));
         return text.append("\nseed:   ")
                 .append(seed())
                 .append("\nagain:  ")
-                .append(LoadRecord.read(folder).withChosenRate(test.command()))
+                .append(LoadWaitsRecord.read(folder).withChosenRate(test.command()))
                 .append("\nreport: ")
                 .append(report())
                 .toString();

@@ -51,7 +51,7 @@ public final class ChaosRunAssert extends AbstractAssert<ChaosRunAssert, ChaosRu
             throw failureWithActualExpected(
                     found, verdict.word(), "%s", "expected " + verdict + ", but the run is\n" + actual.explained());
         }
-        RecordedResults.verdictAsserted(actual);
+        TestHistorySession.verdictAsserted(actual);
         return this;
     }
 

@@ -119,7 +119,7 @@ final class SerialRunExecutor {
             tellLeftOut(source, test);
             provider = provider(new ProviderChoice(source, system, Map.of()), test.options());
         }
-        return RecordedResults.addByVerdict(results, test, execute(test, provider, results));
+        return TestHistorySession.addByVerdict(results, test, execute(test, provider, results));
     }
 
     static ChaosRun asExpected(ChaosRun run) {

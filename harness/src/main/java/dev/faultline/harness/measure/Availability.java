@@ -23,7 +23,7 @@ final class Availability {
             TimeIndex<Window> faults,
             Set<Double> percentiles,
             Set<String> answers) {
-        Map<String, Latencies> parts = new TreeMap<>();
+        Map<String, LatencyAccumulator> parts = new TreeMap<>();
         Map<String, OutageWeightedLatency> waits = new TreeMap<>();
         long interval = OutageWeightedLatency.interval(calls, time);
         Map<String, Uptime> levels = new TreeMap<>();
@@ -36,7 +36,8 @@ final class Availability {
                 calls.mutates(call) ? MetricsRecord.MUTATIONS : MetricsRecord.READS,
                 inside ? MetricsRecord.INSIDE_FAULTS : MetricsRecord.OUTSIDE_FAULTS
             }) {
-                parts.computeIfAbsent(part, any -> new Latencies()).add(time.waited(call), time.weight(call) + 1);
+                parts.computeIfAbsent(part, any -> new LatencyAccumulator())
+                        .add(time.waited(call), time.weight(call) + 1);
                 waits.computeIfAbsent(
                                 part, any -> new OutageWeightedLatency(calls, time, interval, conditions.isOpenLoop()))
                         .add(call);
@@ -60,7 +61,7 @@ final class Availability {
                 time.uptime(),
                 millis,
                 levels,
-                Outage.before(calls, firstFault),
+                LongestWriteOutage.before(calls, firstFault),
                 summaries,
                 answers.stream().sorted().toList());
     }

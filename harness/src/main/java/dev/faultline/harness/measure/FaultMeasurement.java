@@ -3,7 +3,7 @@ package dev.faultline.harness.measure;
 import dev.faultline.harness.measure.EpisodeRecovery.Phase;
 import dev.faultline.harness.measure.history.CallTable;
 import dev.faultline.harness.measure.history.ClientTimeWeights;
-import dev.faultline.harness.measure.internal.Downtime.FaultOutage;
+import dev.faultline.harness.measure.internal.BasicOutageMetrics.FaultOutage;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Failover;
 import dev.faultline.harness.store.FaultFigures.Loss;
@@ -56,9 +56,9 @@ final class FaultMeasurement {
     }
 
     /** @param loss of acknowledged mutations, as far as known */
-    FaultFigures figures(@Nullable Loss loss, PartitionSides sides) {
+    FaultFigures figures(@Nullable Loss loss, PartitionSideMetrics sides) {
         Failover failover = leaders.failover(episode, until);
-        Outage outage = new Outage(calls, start, until);
+        LongestWriteOutage outage = new LongestWriteOutage(calls, start, until);
         Recovered recovery = recoveries.longest();
         List<Phase> phases = recoveries.phases();
         return new FaultFigures(
@@ -86,7 +86,8 @@ final class FaultMeasurement {
 
     /** Measures only the outage of an episode. */
     static FaultOutage outage(CallTable calls, FaultEpisode episode, long nextStart) {
-        Outage outage = new Outage(calls, episode.injectStart(), until(calls, episode, nextStart));
+        LongestWriteOutage outage =
+                new LongestWriteOutage(calls, episode.injectStart(), until(calls, episode, nextStart));
         return new FaultOutage(episode.name(), outage.nanos(), outage.isOpen(), replies(calls, episode));
     }
 
@@ -111,7 +112,7 @@ final class FaultMeasurement {
     }
 
     /** Where no majority is left, recovery counts from its return, but users have waited since it was lost. */
-    private Recovered withWait(Recovered fromHeal, Outage outage) {
+    private Recovered withWait(Recovered fromHeal, LongestWriteOutage outage) {
         Recovered waited = episode.overlaps() ? new Recovered(outage.nanos(), outage.nanos()) : ofSparedNodes();
         long longer = Math.max(waited.atLeast(), fromHeal.atLeast());
         return new Recovered(waited.nanos() == null || fromHeal.nanos() == null ? null : Long.valueOf(longer), longer);

@@ -56,7 +56,7 @@ record Goodput(History history, CallTable calls, CallTable sent, Conditions cond
     }
 
     private OpenLoopFigures openLoop(FaultsRecord faults) {
-        Latencies late = new Latencies();
+        LatencyAccumulator late = new LatencyAccumulator();
         OpenLoopArrivals.lateness(history, conditions.dropped(), 0, Long.MAX_VALUE)
                 .forEach(nanos -> late.add(nanos, 1));
         OfferedLoad offer = Objects.requireNonNull(conditions.offer());

@@ -6,11 +6,11 @@ import dev.faultline.checkers.verdict.Losses;
 import dev.faultline.harness.measure.history.CallTable;
 import dev.faultline.harness.measure.history.ClientTimeWeights;
 import dev.faultline.harness.measure.history.LossAttribution;
-import dev.faultline.harness.measure.history.LostWrites;
+import dev.faultline.harness.measure.history.LostRegisterWrites;
 import dev.faultline.harness.measure.history.OpenLoopArrivals;
 import dev.faultline.harness.measure.history.TimeIndex;
+import dev.faultline.harness.measure.internal.BasicOutageMetrics;
 import dev.faultline.harness.measure.internal.ClosingLoadRange;
-import dev.faultline.harness.measure.internal.Downtime;
 import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Loss;
@@ -19,7 +19,7 @@ import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.ShardFigures;
 import dev.faultline.harness.store.internal.FaultEpisode;
-import dev.faultline.harness.store.internal.LoadRecord.Wait;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Wait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,7 @@ public record Measurement(
     }
 
     /** Measures only the availability and the outages. */
-    public static Downtime downtime(
+    public static BasicOutageMetrics downtime(
             History service, Set<String> reads, Set<String> answers, FaultsRecord faults, Conditions conditions) {
         CallTable calls = CallTable.of(
                 service,
@@ -140,7 +140,7 @@ public record Measurement(
                 conditions.slowAfter().toNanos(),
                 conditions.limit());
         List<FaultEpisode> episodes = FaultEpisode.of(faults.faults());
-        return new Downtime(
+        return new BasicOutageMetrics(
                 time(calls, conditions).uptime(),
                 IntStream.range(0, episodes.size())
                         .mapToObj(i ->
@@ -210,12 +210,12 @@ public record Measurement(
         if (windows.isEmpty()) {
             return List.of();
         }
-        LostWrites lostWrites = losses == null ? new LostWrites(history, reads, linearizable) : null;
+        LostRegisterWrites lostWrites = losses == null ? new LostRegisterWrites(history, reads, linearizable) : null;
         List<Loss> charged = losses == null ? List.of() : new LossAttribution(losses).of(windows);
         List<FaultEpisode> episodes = FaultEpisode.of(windows);
         List<FaultFigures> figures = new ArrayList<>();
         CallTable seen = routed ? calls.asOneNode() : calls;
-        PartitionSides sides = new PartitionSides(calls, time, models);
+        PartitionSideMetrics sides = new PartitionSideMetrics(calls, time, models);
         long previousHeal = -1;
         for (int i = 0; i < episodes.size(); i++) {
             FaultEpisode episode = episodes.get(i);
@@ -229,7 +229,7 @@ public record Measurement(
         return figures;
     }
 
-    private static @Nullable Loss loss(LostWrites lostWrites, long previousHeal, FaultFigures clients) {
+    private static @Nullable Loss loss(LostRegisterWrites lostWrites, long previousHeal, FaultFigures clients) {
         Long healedAt = clients.healedAt();
         Long afterHeal = clients.afterHeal().nanos();
         return healedAt == null
@@ -250,7 +250,7 @@ public record Measurement(
 
     /** Empty when none of these succeeded. */
     private Map<String, Double> latencies(List<Operation> operations, Predicate<Operation> wanted) {
-        Latencies latencies = new Latencies();
+        LatencyAccumulator latencies = new LatencyAccumulator();
         for (Operation operation : operations) {
             long took = operation.completedAt() - operation.invokedAt();
             if (operation.isOk() && operation.invokedAt() >= 0 && took >= 0 && wanted.test(operation)) {

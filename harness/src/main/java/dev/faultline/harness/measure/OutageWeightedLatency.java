@@ -21,7 +21,7 @@ final class OutageWeightedLatency {
     private final ClientTimeWeights time;
     private final long interval;
     private final boolean openLoop;
-    private final Latencies answered = new Latencies();
+    private final LatencyAccumulator answered = new LatencyAccumulator();
     private long count;
     private long unanswered;
     private double nanos;

@@ -6,7 +6,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.metrics.sampling.CpuWaitSampler;
 import dev.faultline.harness.metrics.sampling.NodeSampler;
 import dev.faultline.harness.metrics.sampling.PeriodicTask;
-import dev.faultline.harness.metrics.sampling.ResponseTime;
+import dev.faultline.harness.metrics.sampling.ReadinessCheckTimer;
 import dev.faultline.harness.metrics.sampling.RolePoller;
 import dev.faultline.harness.metrics.sampling.ShardSampler;
 import dev.faultline.harness.store.JsonLines;
@@ -71,7 +71,7 @@ public final class Observation implements Observing {
         repeat(
                 "response-" + node,
                 longer(RESPONSE_POLL, system.healthApart()),
-                new ResponseTime(node, system, samples, this::now));
+                new ReadinessCheckTimer(node, system, samples, this::now));
         shards.ifPresent(sampler -> repeat("shards-" + node, ShardSampler.PACE, () -> sampler.sample(node)));
         if (system instanceof TellsRole source) {
             repeat(

@@ -1,12 +1,12 @@
 package dev.faultline.harness.objective;
 
+import dev.faultline.harness.objective.figure.AvailabilityMetrics;
 import dev.faultline.harness.objective.figure.DataLoss;
 import dev.faultline.harness.objective.figure.Latencies;
 import dev.faultline.harness.objective.figure.Measured;
 import dev.faultline.harness.objective.figure.RecoveryTimes;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.ScalingTimes;
-import dev.faultline.harness.objective.figure.ServiceLevels;
 import dev.faultline.harness.objective.figure.Unit;
 import dev.faultline.harness.objective.internal.Metric;
 import java.util.Arrays;
@@ -48,18 +48,18 @@ public enum Figure implements Metric {
             RecoveryTimes::convergence),
     LOST_WRITES("lost-writes", Unit.COUNT, "acknowledged writes that were lost", DataLoss::lostWrites),
     RPO("rpo", Unit.DURATION, "per fault: time from the first to the last lost write", DataLoss::lostSpan),
-    REFUSED("refused", Unit.COUNT, "refused operations, not counting failed comparisons", ServiceLevels::refused),
-    INDETERMINATE("indeterminate", Unit.COUNT, "operations of unknown outcome", ServiceLevels::indeterminate),
+    REFUSED("refused", Unit.COUNT, "refused operations, not counting failed comparisons", AvailabilityMetrics::refused),
+    INDETERMINATE("indeterminate", Unit.COUNT, "operations of unknown outcome", AvailabilityMetrics::indeterminate),
     AVAILABILITY(
             "availability",
             Unit.PERCENT,
             "share of time with answers within --slow-after",
-            ServiceLevels::availability),
+            AvailabilityMetrics::availability),
     MAJORITY_AVAILABILITY(
             "majority-availability",
             Unit.PERCENT,
             "availability on the majority side of each partition",
-            ServiceLevels::majorityAvailability),
+            AvailabilityMetrics::majorityAvailability),
     P50("p50", Unit.DURATION, "median latency of successful operations", Latencies::p50),
     P99("p99", Unit.DURATION, "99th percentile latency of successful operations", Latencies::p99),
     P99_READS("p99-reads", Unit.DURATION, "p99 latency of successful reads", Latencies::p99Reads),
@@ -83,15 +83,19 @@ public enum Figure implements Metric {
             "success-rate",
             Unit.PERCENT,
             "share of the operations sent that were answered",
-            ServiceLevels::successRate),
+            AvailabilityMetrics::successRate),
     P50_ALL("p50-all", Unit.DURATION, "median latency of all operations, weighted by time", Latencies::p50All),
     P99_ALL("p99-all", Unit.DURATION, "p99 latency of all operations, weighted by time", Latencies::p99All),
-    THROUGHPUT("throughput", Unit.RATE, "operations a second answered within --slow-after", ServiceLevels::throughput),
+    THROUGHPUT(
+            "throughput",
+            Unit.RATE,
+            "operations a second answered within --slow-after",
+            AvailabilityMetrics::throughput),
     GOODPUT_RECOVERY(
             "goodput-recovery",
             Unit.DURATION,
             "per burst or fault: time until goodput is back",
-            ServiceLevels::goodputRecovery),
+            AvailabilityMetrics::goodputRecovery),
     TIME_IN_DOUBT(
             "time-in-doubt", Unit.DURATION, "longest time that a transaction was in doubt", Latencies::timeInDoubt),
     TIME_BLOCKED(
@@ -105,7 +109,7 @@ public enum Figure implements Metric {
             "failed-requests",
             Unit.COUNT,
             "per fault: operations refused or of unknown outcome",
-            ServiceLevels::failedRequests);
+            AvailabilityMetrics::failedRequests);
 
     private final String word;
     private final Unit unit;

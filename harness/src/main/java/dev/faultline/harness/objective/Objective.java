@@ -4,7 +4,7 @@ import dev.faultline.harness.objective.figure.Measured;
 import dev.faultline.harness.objective.figure.Measured.Sample;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.Unit;
-import dev.faultline.harness.objective.internal.Latency;
+import dev.faultline.harness.objective.internal.LatencyMetric;
 import dev.faultline.harness.objective.internal.Metric;
 import dev.faultline.harness.objective.internal.alert.AlertObjective;
 import dev.faultline.harness.store.MetricsRecord;
@@ -33,7 +33,7 @@ public final class Objective {
     private final Measure measure;
     private final @Nullable Metric metric;
     private final Unit unit;
-    private final Comparison comparison;
+    private final ComparisonOperator comparison;
     private final double bound;
     private final String text;
 
@@ -42,7 +42,8 @@ public final class Objective {
         Measured of(RunFigures run, Function<AlertObjective, Measured> alerts);
     }
 
-    private Objective(Measure measure, @Nullable Metric metric, Comparison comparison, double bound, String text) {
+    private Objective(
+            Measure measure, @Nullable Metric metric, ComparisonOperator comparison, double bound, String text) {
         this.measure = measure;
         this.metric = metric;
         this.unit = metric == null ? Unit.DURATION : metric.unit();
@@ -66,7 +67,7 @@ public final class Objective {
         return new Objective(
                 (run, alerts) -> alerts.apply(alert),
                 null,
-                bound.startsWith("<=") ? Comparison.AT_MOST : Comparison.LESS,
+                bound.startsWith("<=") ? ComparisonOperator.AT_MOST : ComparisonOperator.LESS,
                 (double) alert.bound(),
                 alert.metric() + bound);
     }
@@ -80,7 +81,7 @@ public final class Objective {
         Metric metric = metricNamed(parts.group(1))
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no metric \"" + parts.group(1) + "\" (" + String.join(", ", metricNames()) + ")"));
-        Comparison comparison = Arrays.stream(Comparison.values())
+        ComparisonOperator comparison = Arrays.stream(ComparisonOperator.values())
                 .filter(c -> c.sign().equals(parts.group(2)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
@@ -95,25 +96,27 @@ public final class Objective {
 
     /** The metric of this name. A {@link Figure} such as {@code p99} comes before the general latencies. */
     public static Optional<Metric> metricNamed(String word) {
-        return Figure.named(word).map(Metric.class::cast).or(() -> Latency.named(word));
+        return Figure.named(word).map(Metric.class::cast).or(() -> LatencyMetric.named(word));
     }
 
     /** The names of all figures, and examples of the other latencies. */
     public static List<String> metricNames() {
-        return Stream.concat(Arrays.stream(Figure.values()).map(Figure::word), Latency.EXAMPLES.stream())
+        return Stream.concat(Arrays.stream(Figure.values()).map(Figure::word), LatencyMetric.EXAMPLES.stream())
                 .toList();
     }
 
     /** The percentiles of the latency that a run has to measure for these objectives. */
     public static Set<Double> percentiles(List<Objective> objectives) {
         return objectives.stream()
-                .map(objective -> objective.metric instanceof Latency latency ? latency.percentile() : null)
+                .map(objective -> objective.metric instanceof LatencyMetric latency ? latency.percentile() : null)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
     }
 
     private static String signs() {
-        return Arrays.stream(Comparison.values()).map(Comparison::sign).collect(Collectors.joining(" "));
+        return Arrays.stream(ComparisonOperator.values())
+                .map(ComparisonOperator::sign)
+                .collect(Collectors.joining(" "));
     }
 
     /** The figure that it bounds; empty for an objective on alerts, or on a latency that is no {@link Figure}. */
@@ -134,8 +137,8 @@ public final class Objective {
     /** A line for the console if the bound is inverted or cannot be met. */
     public Optional<String> warning() {
         String start = "warning: the objective " + text;
-        boolean belowZero = comparison == Comparison.LESS && bound == 0;
-        boolean aboveAll = comparison == Comparison.MORE && unit == Unit.PERCENT && bound == 100;
+        boolean belowZero = comparison == ComparisonOperator.LESS && bound == 0;
+        boolean aboveAll = comparison == ComparisonOperator.MORE && unit == Unit.PERCENT && bound == 100;
         if (isInverted()) {
             String turned = comparison.boundsAbove() ? text.replace('<', '>') : text.replace('>', '<');
             String effect =
@@ -189,11 +192,12 @@ public final class Objective {
 
     /** The names {@code p50} and {@code p99} do not say that they leave out failures, so the outcome does if it matters. */
     private String caveat(RunFigures run) {
-        return figure().flatMap(figure -> Latency.named(figure.word()))
+        return figure().flatMap(figure -> LatencyMetric.named(figure.word()))
                 .filter(all -> !all.word().endsWith("-all") && all.hasFailures(run))
                 .filter(all -> all.of(run).samples().stream().anyMatch(this::breaks))
-                .map(all -> Latency.FAILURES_LEFT_OUT + "; write " + all.word().replaceFirst("p\\d+", "$0.0")
-                        + " to count them, or " + all.word().replaceFirst("p\\d+", "$0-ok") + " if you mean this")
+                .map(all -> LatencyMetric.FAILURES_LEFT_OUT + "; write "
+                        + all.word().replaceFirst("p\\d+", "$0.0") + " to count them, or "
+                        + all.word().replaceFirst("p\\d+", "$0-ok") + " if you mean this")
                 .orElse("");
     }
 

@@ -1,6 +1,6 @@
 package dev.faultline.harness.option;
 
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -14,7 +14,7 @@ public final class Amounts {
 
     /** Parses a duration. A bare number means seconds, as in Jepsen. */
     public static Duration duration(String option, String text) {
-        return Duration.ofNanos(OptionValues.nanos(option, text));
+        return Duration.ofNanos(OptionValueParser.nanos(option, text));
     }
 
     /** Formats a duration so that {@link #duration} can parse it. */
@@ -26,7 +26,7 @@ public final class Amounts {
 
     /** A duration that must not be zero. */
     public static Duration positive(String option, String text) {
-        return Duration.ofNanos(OptionValues.positiveNanos(option, text));
+        return Duration.ofNanos(OptionValueParser.positiveNanos(option, text));
     }
 
     /** A number of clients, {@code n} standing for the number of nodes. */

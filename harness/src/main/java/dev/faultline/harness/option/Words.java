@@ -1,6 +1,6 @@
 package dev.faultline.harness.option;
 
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.harness.internal.ShellQuoting;
 import java.util.Collection;
 import java.util.List;
@@ -18,12 +18,12 @@ public final class Words {
      * @throws IllegalArgumentException in one line: {@code --workload: no workload "registr". Did you mean register? (...)}
      */
     public static <T> T lookUp(String option, String kind, String word, Map<String, T> known) {
-        return OptionValues.lookUp(option, kind, word, known);
+        return OptionValueParser.lookUp(option, kind, word, known);
     }
 
     /** The error for a name that is not known. */
     public static IllegalArgumentException unknown(String option, String kind, String word, Collection<String> known) {
-        return OptionValues.unknown(option, kind, word, known);
+        return OptionValueParser.unknown(option, kind, word, known);
     }
 
     /** Indexes the values by name. */
@@ -42,7 +42,7 @@ public final class Words {
 
     /** Splits a comma-separated list. */
     public static List<String> list(String text) {
-        return OptionValues.list(text);
+        return OptionValueParser.list(text);
     }
 
     /** Quotes and joins the arguments for a POSIX shell. */

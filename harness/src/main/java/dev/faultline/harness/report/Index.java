@@ -1,7 +1,7 @@
 package dev.faultline.harness.report;
 
-import dev.faultline.harness.report.index.IndexPages;
-import dev.faultline.harness.report.index.RunScan;
+import dev.faultline.harness.report.index.IndexPaginator;
+import dev.faultline.harness.report.index.RunScanner;
 import dev.faultline.harness.store.internal.TestHistory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -56,7 +56,7 @@ public final class Index {
                 throw new IOException("the lock on the index was lost");
             }
             Map<String, String> pages =
-                    IndexPages.of(new RunScan(results, now).runs(), TestHistory.read(results), now, false);
+                    IndexPaginator.of(new RunScanner(results, now).runs(), TestHistory.read(results), now, false);
             for (Map.Entry<String, String> page : pages.entrySet()) {
                 replace(results.resolve(page.getKey()), page.getValue().getBytes(StandardCharsets.UTF_8));
             }
@@ -72,7 +72,8 @@ public final class Index {
      * @throws IOException when the folder cannot be listed
      */
     public static Map<String, String> served(Path results, Instant now, RunMemory memory) throws IOException {
-        return IndexPages.of(new RunScan(results, now, memory.runs()).runs(), TestHistory.read(results), now, true);
+        return IndexPaginator.of(
+                new RunScanner(results, now, memory.runs()).runs(), TestHistory.read(results), now, true);
     }
 
     private static void replace(Path file, byte[] content) throws IOException {

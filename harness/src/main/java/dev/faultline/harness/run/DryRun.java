@@ -11,7 +11,7 @@ import dev.faultline.harness.generator.Generators;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.internal.lifecycle.HistoryRecorder;
-import dev.faultline.harness.run.internal.lifecycle.Phases;
+import dev.faultline.harness.run.internal.lifecycle.PhaseComposer;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.RealScheduler;
@@ -81,8 +81,8 @@ public final class DryRun {
                     eachSecond.run();
                 });
                 new Interpreter(scheduler, new Seed(1), shape.clients(), clients, clients, timed)
-                        .run(Phases.of(
-                                Phases.paced(operations, shape.rate(), true),
+                        .run(PhaseComposer.of(
+                                PhaseComposer.paced(operations, shape.rate(), true),
                                 plan,
                                 shape.timeLimit(),
                                 Generators.then()));

@@ -4,8 +4,8 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.run.internal.verdict.StoredRun;
-import dev.faultline.harness.run.internal.verdict.VerdictFiles;
-import dev.faultline.harness.run.internal.verdict.analysis.HistoryWindow;
+import dev.faultline.harness.run.internal.verdict.VerdictWriter;
+import dev.faultline.harness.run.internal.verdict.analysis.LongHistoryWindow;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -25,7 +25,7 @@ public final class Judge {
     private final long windowBytes;
 
     public Judge(SystemUnderTest system, Workload<?> workload, Options options, Clock clock) {
-        this(system, workload, options, clock, HistoryWindow.BYTES);
+        this(system, workload, options, clock, LongHistoryWindow.BYTES);
     }
 
     Judge(SystemUnderTest system, Workload<?> workload, Options options, Clock clock, long windowBytes) {
@@ -55,7 +55,7 @@ public final class Judge {
     /** Like {@link #judge}, but writes no report; meant for large batches of runs. */
     public VerdictRecord withoutReport(RunFolder folder) {
         long began = clock.nanos();
-        return VerdictFiles.write(new StoredRun(system, workload, options, folder, windowBytes), clock, began);
+        return VerdictWriter.write(new StoredRun(system, workload, options, folder, windowBytes), clock, began);
     }
 
     /** A failure to render the report changes no verdict. */

@@ -4,11 +4,11 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.run.execution.Execution;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.lifecycle.ClusterStage;
 import dev.faultline.harness.run.internal.lifecycle.HistoryBuffer;
 import dev.faultline.harness.run.internal.lifecycle.LoadStage;
-import dev.faultline.harness.run.internal.lifecycle.Participants;
+import dev.faultline.harness.run.internal.lifecycle.ParticipantFactory;
 import dev.faultline.harness.run.internal.lifecycle.RunContext;
 import dev.faultline.harness.run.internal.lifecycle.StartStage;
 import dev.faultline.harness.run.internal.load.LoadDriver;
@@ -105,28 +105,28 @@ public final class Runner {
         Test test = run.test;
         ClusterStage nodes = new ClusterStage(run);
         nodes.prepare();
-        List<Participant> participants = Participants.of(run, leaveRunning);
-        participants.forEach(Participant::beforeCluster);
+        List<RunParticipant> participants = ParticipantFactory.of(run, leaveRunning);
+        participants.forEach(RunParticipant::beforeCluster);
         long began = run.clock.nanos();
         Cluster cluster = nodes.create(participants);
         Deque<Runnable> cleanUp = new ArrayDeque<>();
         participants.forEach(each -> cleanUp.add(() -> each.beforeTearDown(cluster)));
         cleanUp.add(() -> inspection.accept(cluster));
         cleanUp.add(() -> nodes.collectLogs(cluster));
-        cleanUp.add(() -> participants.forEach(Participant::afterLogs));
+        cleanUp.add(() -> participants.forEach(RunParticipant::afterLogs));
         cleanUp.add(() -> nodes.tearDown(cluster, leaveRunning));
         try {
             nodes.announce(cluster, began);
             Execution execution = Execution.on(cluster, run.clock);
             Field field = new Field(cluster, test.system(), test.options(), execution.clock());
             new StartStage(run, participants).start(field);
-            if (execution.isRealTime() && WarmUp.isWorthIt(test.shape())) {
-                new WarmUp(run.connections, run.clock, run::isStopped)
+            if (execution.isRealTime() && JitWarmUp.isWorthIt(test.shape())) {
+                new JitWarmUp(run.connections, run.clock, run::isStopped)
                         .before(test.clientShape(), cluster, run.entry(cluster), run.progress);
             }
             gate.await();
             new LoadStage(run, participants, field, execution, driver).drive();
-            for (Participant participant : participants) {
+            for (RunParticipant participant : participants) {
                 participant.afterLoad(field);
             }
         } finally {

@@ -2,12 +2,12 @@ package dev.faultline.harness.run;
 
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.internal.Verbosity;
-import dev.faultline.harness.objective.internal.Latency;
+import dev.faultline.harness.objective.internal.LatencyMetric;
 import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.report.Figures;
-import dev.faultline.harness.run.internal.monitoring.AlertLines;
-import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.run.internal.monitoring.AlertSummaryPrinter;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.store.BalancingFigures;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultsRecord;
@@ -21,8 +21,8 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.FaultsLeftOut;
-import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.VerdictLines;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.store.internal.VerdictDetailLines;
 import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class Telling {
             boolean met = expect.equals(verdict.verdict());
             console.line(met ? "as expected" : "expected " + expect.toUpperCase(Locale.ROOT));
         }
-        console.command("again:  " + LoadRecord.read(folder).withChosenRate(command));
+        console.command("again:  " + LoadWaitsRecord.read(folder).withChosenRate(command));
     }
 
     /** Prints the main metrics, the verdict, its reason and the path of the report. */
@@ -99,12 +99,12 @@ public final class Telling {
             keyMetrics(console, KeyMetric.of(metrics, Json.read(folder.faults(), FaultsRecord.class), verdict));
             metrics.objectives().stream()
                     .map(MetricsRecord.Outcome::sentence)
-                    .filter(sentence -> sentence.contains(Latency.FAILURES_LEFT_OUT))
+                    .filter(sentence -> sentence.contains(LatencyMetric.FAILURES_LEFT_OUT))
                     .forEach(console::note);
             metrics.balancing().forEach(group -> balancing(console, group, folder));
             Optional.ofNullable(metrics.shards()).ifPresent(shards -> shards(console, shards));
         }
-        AlertFigures.read(folder).map(AlertLines::of).ifPresent(lines -> lines.forEach(console::sentence));
+        AlertFigures.read(folder).map(AlertSummaryPrinter::of).ifPresent(lines -> lines.forEach(console::sentence));
         console.details()
                 .step(
                         "checked",
@@ -114,8 +114,8 @@ public final class Telling {
             console.line("");
         }
         console.sentence(verdict.verdict().toUpperCase(Locale.ROOT) + "  " + verdict.sentence());
-        List<String> lines = Verbosity.isVerbose() ? verdict.story() : TerminalText.shortStory(verdict.story());
-        VerdictLines.of(verdict, lines).forEach(line -> console.sentence("  " + line));
+        List<String> lines = Verbosity.isVerbose() ? verdict.story() : TerminalSanitizer.shortStory(verdict.story());
+        VerdictDetailLines.of(verdict, lines).forEach(line -> console.sentence("  " + line));
         console.line("report: " + folder.report());
     }
 

@@ -5,7 +5,7 @@ import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.fault.FaultPlan;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.settings.InitialNodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.Monitoring;
@@ -286,7 +286,7 @@ public record Test(
 
     /** The shape that the workload sees: it counts only the nodes that clients connect to. */
     public Shape clientShape() {
-        return shape.withNodes(NodeNames.entryCount(system, shape.nodes()));
+        return shape.withNodes(InitialNodeNames.entryCount(system, shape.nodes()));
     }
 
     /** The name of the directory that holds the test's runs: {@code <system>-<workload>}. */

@@ -8,7 +8,7 @@ import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.internal.resolve.CommandPrinter;
 import dev.faultline.harness.run.internal.resolve.ProviderSupport;
-import dev.faultline.harness.run.internal.resolve.Resolver;
+import dev.faultline.harness.run.internal.resolve.SettingsResolver;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.Monitoring;
@@ -309,7 +309,7 @@ public final class TestBuilder {
 
     private Test build(Seed seed, Function<List<String>, String> commandOf) {
         ProviderSupport support = new ProviderSupport(providerName(), offers, injects, choosesLatency, unsupported);
-        return new Resolver(system, workload, settings, support, eachOnce)
+        return new SettingsResolver(system, workload, settings, support, eachOnce)
                 .resolve(seed, new CommandPrinter(program, classPath, where, this::nameInCommand), commandOf);
     }
 

@@ -66,7 +66,7 @@ public record Secret(String name, String value, boolean anywhere) {
     /** The secrets in a URL, a command or a configuration file: URL passwords, and the values of options and parameters with such names. */
     public static List<Found> in(String text) {
         boolean url = WHOLE_URL.matcher(text).matches();
-        List<Found> found = new ArrayList<>(EmbeddedPasswords.in(text).toList());
+        List<Found> found = new ArrayList<>(CommandPasswordFinder.in(text).toList());
         for (Pattern login : List.of(url ? LOGIN_IN_URL : LOGIN_IN_TEXT, TOKEN_AS_USER)) {
             login.matcher(text).results().forEach(match -> found.add(found("", match, 1)));
         }
@@ -90,8 +90,9 @@ public record Secret(String name, String value, boolean anywhere) {
      * Finds a password that only the preceding arguments identify, such as the last one in {@code [redis-cli, -a, x]}.
      */
     public static List<Found> inWord(String before, String word) {
-        List<Integer> ofWordAlone = EmbeddedPasswords.in(word).map(Found::start).toList();
-        return EmbeddedPasswords.in(before + " " + word)
+        List<Integer> ofWordAlone =
+                CommandPasswordFinder.in(word).map(Found::start).toList();
+        return CommandPasswordFinder.in(before + " " + word)
                 .map(found -> found.start() - before.length() - 1)
                 .filter(start -> start >= 0 && !ofWordAlone.contains(start))
                 .map(start -> new Found(of("password", word.substring(start)), start))

@@ -39,7 +39,7 @@ final class LiveRun {
     private static final JsonMapper JSON = JsonMappers.forStoredFiles().build();
 
     private final RunFolder folder;
-    private final HistoryTail history;
+    private final LiveOutcomeCounter history;
     private final LogTail log;
     private @Nullable TestRecord test;
     private FaultsRecord faults = new FaultsRecord(List.of(), null, List.of());
@@ -47,7 +47,7 @@ final class LiveRun {
 
     LiveRun(Path path) {
         this.folder = new RunFolder(path);
-        this.history = new HistoryTail(folder.history());
+        this.history = new LiveOutcomeCounter(folder.history());
         this.log = new LogTail(folder.log());
     }
 

@@ -31,10 +31,10 @@ final class RequestRouter implements HttpHandler {
     private static final String JSON_TYPE = "application/json";
     private static final int LIVE_RUNS_MAX = 64;
 
-    private final ResultPaths kept;
+    private final SafePathResolver kept;
     private final boolean loopbackOnly;
     private final Clock clock;
-    private final ServedIndex index;
+    private final IndexPageCache index;
     private final Map<Path, LiveRun> live = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
@@ -44,11 +44,11 @@ final class RequestRouter implements HttpHandler {
         }
     };
 
-    RequestRouter(ResultPaths kept, boolean loopbackOnly, Clock clock) {
+    RequestRouter(SafePathResolver kept, boolean loopbackOnly, Clock clock) {
         this.kept = kept;
         this.loopbackOnly = loopbackOnly;
         this.clock = clock;
-        this.index = new ServedIndex(kept.results(), clock);
+        this.index = new IndexPageCache(kept.results(), clock);
     }
 
     @Override
@@ -77,8 +77,8 @@ final class RequestRouter implements HttpHandler {
                     Response.FORBIDDEN,
                     "this server accepts only requests addressed to localhost or a loopback address");
         } else {
-            List<String> names =
-                    ResultPaths.names(exchange.getRequestURI().getRawPath()).orElse(List.of());
+            List<String> names = SafePathResolver.names(exchange.getRequestURI().getRawPath())
+                    .orElse(List.of());
             if (!page(names, answer) && !ofRun(names, answer) && !file(names, answer)) {
                 answer.refuse(Response.NOT_FOUND, "not found");
             }

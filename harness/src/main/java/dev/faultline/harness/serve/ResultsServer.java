@@ -42,7 +42,7 @@ public final class ResultsServer implements AutoCloseable {
      * @throws IOException if the directory is missing or the address is not local
      */
     public static ResultsServer start(Path results, InetAddress host, int port, Clock clock) throws IOException {
-        ResultPaths kept = new ResultPaths(results);
+        SafePathResolver kept = new SafePathResolver(results);
         HttpServer server = HttpServer.create(new InetSocketAddress(host, port), 0);
         ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> DaemonThreads.create("serve", task));
         server.setExecutor(threads);

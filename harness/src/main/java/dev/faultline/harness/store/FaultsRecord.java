@@ -1,7 +1,7 @@
 package dev.faultline.harness.store;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.faultline.harness.internal.legacy.OldRecords;
+import dev.faultline.harness.internal.legacy.OldRecordInference;
 import dev.faultline.harness.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,11 +39,10 @@ public record FaultsRecord(
 
     private static List<Crash> crashesOfOldRun(List<String> incidents) {
         return incidents.stream()
-                .flatMap(text ->
-                        OldRecords.crashedNode(text)
-                                .map(node ->
-                                        new Crash(node, OldRecords.fault(text).orElse(null), text))
-                                .stream())
+                .flatMap(text -> OldRecordInference.crashedNode(text)
+                        .map(node ->
+                                new Crash(node, OldRecordInference.fault(text).orElse(null), text))
+                        .stream())
                 .toList();
     }
 
@@ -307,7 +306,9 @@ public record FaultsRecord(
         public boolean has(FaultEffect effect) {
             List<FaultEffect> effects = traits.effects();
             return (effect == FaultEffect.KILLS && traits.processEffect() == ProcessEffect.KILLED)
-                    || (effects == null ? OldRecords.hasEffect(kind, shape, effect.name()) : effects.contains(effect));
+                    || (effects == null
+                            ? OldRecordInference.hasEffect(kind, shape, effect.name())
+                            : effects.contains(effect));
         }
 
         /** Whether it is of that kind, alone or with another: {@code partition+kill} is a {@code kill} too. */

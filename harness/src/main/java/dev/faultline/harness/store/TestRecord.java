@@ -60,7 +60,7 @@ public record TestRecord(
         RecordedVariables variables,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean safetyOnly,
 
-        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoTopology.class)
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = EmptyTopologyJsonFilter.class)
         Topology topology,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String rateShape,

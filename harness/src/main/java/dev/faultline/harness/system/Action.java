@@ -49,7 +49,7 @@ public final class Action {
          * with a client port, {@code {port}} stands for that port.
          */
         static Step inNode(String... command) {
-            return new NodeCommand(CommandLine.of(command));
+            return new NodeCommandStep(ActionCommandTemplate.of(command));
         }
 
         /**
@@ -57,7 +57,7 @@ public final class Action {
          * at which this machine reaches that port of the node.
          */
         static Step local(Path directory, String... command) {
-            return new LocalCommand(directory, CommandLine.of(command));
+            return new LocalCommandStep(directory, ActionCommandTemplate.of(command));
         }
     }
 

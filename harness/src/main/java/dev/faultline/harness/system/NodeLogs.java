@@ -5,7 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.Guests;
-import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.TemporaryFolder;
 import java.io.ByteArrayOutputStream;
@@ -89,7 +89,7 @@ public final class NodeLogs {
     }
 
     private static OutputStream masking(Path file) throws IOException {
-        return new TimedLog(file, Secrets.mask(Files.newOutputStream(file)));
+        return new TimestampedLogWriter(file, Secrets.mask(Files.newOutputStream(file)));
     }
 
     /** The last lines of the system's first log; none where there is no such log. */

@@ -73,14 +73,14 @@ public final class RealScheduler implements Scheduler {
         }
     }
 
-    private Task next() throws InterruptedException {
+    private ScheduledTask next() throws InterruptedException {
         while (!Thread.interrupted()) {
             if (!tasks.isEmpty() && tasks.first().moment <= polledNanos) {
                 return tasks.remove();
             }
             polledNanos = nanos();
             for (SubmittedTask one = brought.poll(); one != null; one = brought.poll()) {
-                tasks.add(new Task(one.nanos, order++, one.action));
+                tasks.add(new ScheduledTask(one.nanos, order++, one.action));
             }
             long wait = tasks.isEmpty() ? Long.MAX_VALUE : tasks.first().moment - nanos();
             if (wait <= 0) {

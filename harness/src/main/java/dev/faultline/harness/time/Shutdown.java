@@ -1,6 +1,6 @@
 package dev.faultline.harness.time;
 
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -47,7 +47,7 @@ public final class Shutdown {
 
     private static boolean await(CountDownLatch over) {
         try {
-            return over.await(Timeouts.seconds(SECONDS_TO_STOP).toSeconds(), TimeUnit.SECONDS);
+            return over.await(TimeoutScaling.seconds(SECONDS_TO_STOP).toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

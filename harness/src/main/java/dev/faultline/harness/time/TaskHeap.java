@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A binary min-heap of tasks in an array. */
 final class TaskHeap {
-    private @Nullable Task[] tasks = new @Nullable Task[64];
+    private @Nullable ScheduledTask[] tasks = new @Nullable ScheduledTask[64];
     private int size;
 
     boolean isEmpty() {
@@ -14,11 +14,11 @@ final class TaskHeap {
     }
 
     /** The first task. There must be one. */
-    Task first() {
+    ScheduledTask first() {
         return Objects.requireNonNull(tasks[0], "no task is left");
     }
 
-    void add(Task task) {
+    void add(ScheduledTask task) {
         if (size == tasks.length) {
             tasks = Arrays.copyOf(tasks, 2 * size);
         }
@@ -35,9 +35,9 @@ final class TaskHeap {
     }
 
     /** Removes the earliest task. The heap must not be empty. */
-    Task remove() {
-        Task first = first();
-        Task last = at(--size);
+    ScheduledTask remove() {
+        ScheduledTask first = first();
+        ScheduledTask last = at(--size);
         tasks[size] = null;
         if (size > 0) {
             sink(last);
@@ -45,7 +45,7 @@ final class TaskHeap {
         return first;
     }
 
-    private void sink(Task task) {
+    private void sink(ScheduledTask task) {
         int hole = 0;
         for (int child = 1; child < size; child = 2 * hole + 1) {
             if (child + 1 < size && at(child + 1).isBefore(at(child))) {
@@ -60,7 +60,7 @@ final class TaskHeap {
         tasks[hole] = task;
     }
 
-    private Task at(int index) {
+    private ScheduledTask at(int index) {
         return Objects.requireNonNull(tasks[index]);
     }
 }

@@ -20,8 +20,8 @@ final class TaskQueue {
     /** The tasks due by the end of the current slice, including those added after it began. */
     private final TaskHeap near = new TaskHeap();
 
-    /** The buckets of future slices, indexed by slice number modulo their count, and linked by {@link Task#next}. */
-    private final @Nullable Task[] slices = new @Nullable Task[SLICES];
+    /** The buckets of future slices, indexed by slice number modulo their count, and linked by {@link ScheduledTask#next}. */
+    private final @Nullable ScheduledTask[] slices = new @Nullable ScheduledTask[SLICES];
 
     /** The tasks beyond the wheel's range. */
     private final TaskHeap far = new TaskHeap();
@@ -40,7 +40,7 @@ final class TaskQueue {
     }
 
     void add(long moment, Runnable action) {
-        place(new Task(moment, arrived++, action));
+        place(new ScheduledTask(moment, arrived++, action));
     }
 
     /** Removes the earliest task. The queue must not be empty. */
@@ -49,7 +49,7 @@ final class TaskQueue {
         return near.remove().action;
     }
 
-    private Task first() {
+    private ScheduledTask first() {
         while (near.isEmpty()) {
             if (isEmpty()) {
                 throw new IllegalStateException("no task is left");
@@ -59,7 +59,7 @@ final class TaskQueue {
         return near.first();
     }
 
-    private void place(Task task) {
+    private void place(ScheduledTask task) {
         long slice = sliceOf(task);
         if (slice <= present) {
             near.add(task);
@@ -77,10 +77,10 @@ final class TaskQueue {
     private void advance() {
         present = inSlices > 0 ? present + 1 : sliceOf(far.first());
         int at = (int) (present % SLICES);
-        Task task = slices[at];
+        ScheduledTask task = slices[at];
         slices[at] = null;
         while (task != null) {
-            Task next = task.next;
+            ScheduledTask next = task.next;
             task.next = null;
             near.add(task);
             inSlices--;
@@ -91,7 +91,7 @@ final class TaskQueue {
         }
     }
 
-    private static long sliceOf(Task task) {
+    private static long sliceOf(ScheduledTask task) {
         return task.moment >> SLICE_BITS;
     }
 }

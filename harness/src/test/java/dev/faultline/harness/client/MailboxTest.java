@@ -30,7 +30,7 @@ class MailboxTest {
         thread.setDaemon(true);
         thread.start();
         for (int i = 0; i < 300; i++) {
-            Attempt attempt = new Attempt(new Invocation(0, 0, 0, "write", i), completion -> {});
+            InvocationAttempt attempt = new InvocationAttempt(new Invocation(0, 0, 0, "write", i), completion -> {});
             there.put(attempt);
             assertThat(back.take(false)).isSameAs(attempt);
         }

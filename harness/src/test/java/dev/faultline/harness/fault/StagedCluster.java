@@ -8,7 +8,7 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Resources;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.cluster.internal.HasRestartPolicies;
+import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.ChangesMembership;
 import dev.faultline.harness.system.HasClock;
@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A cluster in memory on which a system called staged runs everywhere: the stage for faults, with the flaws that a test gives it. */
-public final class StagedCluster implements Cluster, HasRestartPolicies {
+public final class StagedCluster implements Cluster, DeclaresRestartPolicies {
     /** The nodes with a restart policy, and how many restarts it allows. */
     public final Map<String, Integer> restartsAllowed = new HashMap<>();
 

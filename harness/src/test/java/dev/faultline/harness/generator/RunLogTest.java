@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 class RunLogTest {
     private static final Generator READS = repeat(Operation.of("read"));
-    private final Logger logger = (Logger) LoggerFactory.getLogger(RunLog.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(GeneratorLogWriter.class);
     private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
 
     @BeforeEach

@@ -18,6 +18,8 @@ class GuestProcessesTest {
         List<Processes.Stat> all =
                 List.of(stat(10, 0), stat(11, 10), stat(12, 11), stat(13, 1), stat(20, 0), stat(21, 20));
 
-        assertThat(GuestProcesses.others(all, main)).extracting(Process::pid).containsExactly(11L, 12L, 13L);
+        assertThat(ContainerProcessFinder.others(all, main))
+                .extracting(Process::pid)
+                .containsExactly(11L, 12L, 13L);
     }
 }

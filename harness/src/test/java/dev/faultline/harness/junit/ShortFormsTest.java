@@ -28,14 +28,16 @@ class ShortFormsTest {
 
     @Test
     void a_lock_may_be_granted_again_only_after_its_release_or_its_lease() throws Exception {
-        LockLoad careless = new LockLoad(Duration.ofMinutes(10), (lock, owner) -> true, (lock, owner) -> {});
+        LockContentionLoad careless =
+                new LockContentionLoad(Duration.ofMinutes(10), (lock, owner) -> true, (lock, owner) -> {});
         careless.write(0);
         careless.write(14); // The same thread releases the lock.
         onAnotherThread(careless);
         assertThatThrownBy(() -> careless.write(21))
                 .hasMessageStartingWith("owner-21 acquired lock-0 while owner-7 held it");
 
-        LockLoad expired = new LockLoad(Duration.ofNanos(1), (lock, owner) -> true, (lock, owner) -> {});
+        LockContentionLoad expired =
+                new LockContentionLoad(Duration.ofNanos(1), (lock, owner) -> true, (lock, owner) -> {});
         expired.write(0);
         onAnotherThread(expired);
         assertThat(expired.wasContended()).isFalse();

@@ -17,8 +17,8 @@ import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.run.Rehearsal;
-import dev.faultline.harness.run.internal.load.OpenLoop;
-import dev.faultline.harness.run.internal.load.OverloadVerdict;
+import dev.faultline.harness.run.internal.load.OpenLoopGenerator;
+import dev.faultline.harness.run.internal.load.OverloadRecoveryVerdict;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.OpenLoopFigures;
@@ -99,7 +99,7 @@ final class OpenService {
         List<DroppedRequest> dropped = new ArrayList<>();
         List<Event> events = new ArrayList<>();
         boolean[] timedOut = new boolean[inFlight];
-        OpenLoop loop = new OpenLoop(
+        OpenLoopGenerator loop = new OpenLoopGenerator(
                 repeat(Operation.of("add")), pacing.over(limit), inFlight, List.of("n1", "n2"), dropped::add);
         Rehearsal.with(inFlight)
                 .eachTakes(sent -> {
@@ -152,7 +152,7 @@ final class OpenService {
         }
 
         String overloadVerdict() {
-            return OverloadVerdict.find(metrics)
+            return OverloadRecoveryVerdict.find(metrics)
                     .map(finding -> finding.verdict().word())
                     .orElse("none");
         }

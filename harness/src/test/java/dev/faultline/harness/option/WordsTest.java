@@ -3,7 +3,7 @@ package dev.faultline.harness.option;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class WordsTest {
         "slwo, slow, 1"
     })
     void the_distance_counts_insertions_deletions_substitutions_and_swaps(String a, String b, int distance) {
-        assertThat(OptionValues.distance(a, b)).isEqualTo(distance);
-        assertThat(OptionValues.distance(b, a)).isEqualTo(distance);
+        assertThat(OptionValueParser.distance(a, b)).isEqualTo(distance);
+        assertThat(OptionValueParser.distance(b, a)).isEqualTo(distance);
     }
 }

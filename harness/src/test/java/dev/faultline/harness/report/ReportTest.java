@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.VerdictRecord;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -21,13 +21,13 @@ import org.w3c.dom.Element;
 @SuppressWarnings("deprecation") // The short constructors of earlier releases must keep working.
 class ReportTest {
 
-    static List<RunData> everyKindOfRun() {
+    static List<ReportInput> everyKindOfRun() {
         return List.of(SyntheticRun.valid(), SyntheticRun.invalid(), SyntheticRun.unproved(), SyntheticRun.empty());
     }
 
     @ParameterizedTest
     @MethodSource("everyKindOfRun")
-    void a_page_is_well_formed_and_asks_for_nothing_outside_itself(RunData run) throws Exception {
+    void a_page_is_well_formed_and_asks_for_nothing_outside_itself(ReportInput run) throws Exception {
         String html = Page.render(run);
         ParsedPage page = ParsedPage.of(html);
 
@@ -53,7 +53,7 @@ class ReportTest {
 
     @ParameterizedTest
     @MethodSource("everyKindOfRun")
-    void links_within_the_page_lead_somewhere(RunData run) throws Exception {
+    void links_within_the_page_lead_somewhere(ReportInput run) throws Exception {
         ParsedPage page = ParsedPage.of(Page.render(run));
         List<String> ids = page.elements("*").stream()
                 .map(e -> e.getAttribute("id"))
@@ -81,7 +81,7 @@ class ReportTest {
 
     @Test
     void an_invalid_run_shows_its_sentence_its_steps_and_why_nothing_excuses_it() throws Exception {
-        RunData run = SyntheticRun.invalid();
+        ReportInput run = SyntheticRun.invalid();
         ParsedPage page = ParsedPage.of(Page.render(run));
         assertThat(page.text("why")).contains(run.verdict().sentence().replace('\u00a0', ' '));
         assertThat(page.text("why"))
@@ -96,7 +96,7 @@ class ReportTest {
 
     @Test
     void a_violation_that_is_about_no_order_shows_the_operations_that_its_checker_cites() throws Exception {
-        RunData run = SyntheticRun.valid();
+        ReportInput run = SyntheticRun.valid();
         VerdictRecord v = run.verdict();
         Call lost = run.calls().at(3000);
         Call shows = run.calls().at(run.calls().size() - 1);
@@ -144,7 +144,7 @@ class ReportTest {
         assertThat(page.text()).doesNotContain("✓ VALID");
     }
 
-    private static RunData unjudged(String checker, String sentence, Map<String, Object> details) {
+    private static ReportInput unjudged(String checker, String sentence, Map<String, Object> details) {
         VerdictRecord verdict = new VerdictRecord(
                 "unknown",
                 sentence,
@@ -188,11 +188,11 @@ class ReportTest {
 
     @Test
     void a_part_that_cannot_be_drawn_says_so_and_leaves_the_others() throws Exception {
-        RunData run = SyntheticRun.invalid();
+        ReportInput run = SyntheticRun.invalid();
         VerdictRecord v = run.verdict();
         VerdictRecord.Violation bad =
                 new VerdictRecord.Violation("2", "It is wrong.", 999_999_999, List.of(), List.of(), "");
-        RunData broken = SyntheticRun.with(
+        ReportInput broken = SyntheticRun.with(
                 run,
                 new VerdictRecord(
                         v.verdict(),
@@ -212,7 +212,7 @@ class ReportTest {
 
     @Test
     void a_run_that_is_invalid_for_another_reason_than_its_order_names_the_checker() throws Exception {
-        RunData run = SyntheticRun.valid();
+        ReportInput run = SyntheticRun.valid();
         VerdictRecord v = run.verdict();
         VerdictRecord panicked = new VerdictRecord(
                 "invalid",

@@ -2,7 +2,7 @@ package dev.faultline.harness.report;
 
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.Calls;
+import dev.faultline.harness.report.stored.CallColumns;
 import dev.faultline.harness.store.VerdictRecord.Step;
 import dev.faultline.harness.store.VerdictRecord.Violation;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class StaleReads {
     private StaleReads() {}
 
-    static List<Violation> find(Calls calls) {
+    static List<Violation> find(CallColumns calls) {
         List<Violation> found = new ArrayList<>();
         for (String key : calls.keys()) {
             first(calls.ofKey(key)).ifPresent(found::add);

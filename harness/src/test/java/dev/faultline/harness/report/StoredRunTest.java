@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.checkers.history.HistoryWriter;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.page.TestName;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeEvent;
@@ -32,7 +32,7 @@ class StoredRunTest {
 
     @BeforeEach
     void a_stored_run() throws IOException {
-        RunData run = SyntheticRun.invalid();
+        ReportInput run = SyntheticRun.invalid();
         folder = new RunFolder(path);
         ObjectMapper json = new ObjectMapper();
         json.writeValue(folder.test().toFile(), run.test());

@@ -2,7 +2,7 @@ package dev.faultline.harness.report;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.HistoryWriter;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -19,7 +19,7 @@ public final class StoredRuns {
 
     /** A stale read on a node that is cut off, which nobody expected. */
     public static RunFolder invalid(Path results, String time) throws IOException {
-        RunData run = SyntheticRun.invalid();
+        ReportInput run = SyntheticRun.invalid();
         RunFolder folder = stored(results, time, run, SyntheticRun.test("serializable", null));
         HistoryWriter.write(invalidHistory(), folder.history());
         Report.write(folder);
@@ -27,7 +27,7 @@ public final class StoredRuns {
     }
 
     public static RunFolder valid(Path results, String time) throws IOException {
-        RunData run = SyntheticRun.valid();
+        ReportInput run = SyntheticRun.valid();
         RunFolder folder = stored(results, time, run, run.test());
         HistoryWriter.write(new SyntheticCluster(1, false, SyntheticRun.KEYS).run(30, 200), folder.history());
         Report.write(folder);
@@ -58,7 +58,7 @@ public final class StoredRuns {
         Report.write(folder);
     }
 
-    private static RunFolder stored(Path results, String time, RunData run, TestRecord test) throws IOException {
+    private static RunFolder stored(Path results, String time, ReportInput run, TestRecord test) throws IOException {
         Instant startedAt = Instant.parse(time.replace('.', ':') + "Z");
         RunFolder folder = begun(results, time, startedAt);
         Json.write(folder.test(), started(test, startedAt));

@@ -6,16 +6,16 @@ import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.Scale;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.Calls;
+import dev.faultline.harness.report.stored.CallColumns;
 import dev.faultline.harness.report.stored.NodeSamples;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,11 +61,11 @@ class StressedPageTest {
         assertThat(ParsedPage.of(html).nodes()).isLessThan(10_000);
     }
 
-    private static RunData anything(Random random, int nodeCount, int faultCount, int callCount) {
+    private static ReportInput anything(Random random, int nodeCount, int faultCount, int callCount) {
         List<String> nodes = IntStream.rangeClosed(1, nodeCount)
                 .mapToObj(n -> n == 2 ? word(random) : "n" + n)
                 .toList();
-        Calls calls = calls(random, nodes, callCount);
+        CallColumns calls = calls(random, nodes, callCount);
         List<FaultsRecord.Window> windows = new ArrayList<>();
         for (int f = 0; f < faultCount; f++) {
             windows.add(window(random, f, nodes));
@@ -99,20 +99,20 @@ class StressedPageTest {
                 words,
                 word(random),
                 random.nextBoolean() ? null : word(random));
-        return new RunData(
+        return new ReportInput(
                 word(random),
                 test,
                 new FaultsRecord(windows, recovery, List.of(word(random))),
                 verdict(random, calls),
                 calls,
-                new RunData.Excerpt(
+                new ReportInput.Excerpt(
                         List.of(SyntheticRun.logLine(-SECOND, word(random), word(random))), 1, List.of(), List.of()),
                 List.of(),
                 List.of(word(random)),
                 observed(random, nodes),
                 dev.faultline.harness.store.MetricsRecord.none(),
                 null,
-                LoadRecord.NONE);
+                LoadWaitsRecord.NONE);
     }
 
     private static NodeSamples observed(Random random, List<String> nodes) {
@@ -132,8 +132,8 @@ class StressedPageTest {
         return observed;
     }
 
-    private static Calls calls(Random random, List<String> nodes, int count) {
-        Calls calls = new Calls();
+    private static CallColumns calls(Random random, List<String> nodes, int count) {
+        CallColumns calls = new CallColumns();
         boolean keyed = random.nextBoolean();
         long at = 0;
         for (int i = 0; i < count; i++) {
@@ -161,7 +161,7 @@ class StressedPageTest {
         return calls;
     }
 
-    private static VerdictRecord verdict(Random random, Calls calls) {
+    private static VerdictRecord verdict(Random random, CallColumns calls) {
         String verdict = new String[] {"valid", "invalid", "unknown"}[random.nextInt(3)];
         List<VerdictRecord.Violation> violations = new ArrayList<>();
         for (int i = 0; i < random.nextInt(9) && verdict.equals("invalid"); i++) {

@@ -1,11 +1,11 @@
 package dev.faultline.harness.report;
 
 import dev.faultline.harness.report.stored.NodeSamples;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class SyntheticNodes {
     private SyntheticNodes() {}
 
     /** A sample a second and a change of role every two, of all nodes of the run. */
-    public static RunData watched(RunData run, long seconds) {
+    public static ReportInput watched(ReportInput run, long seconds) {
         NodeSamples observed = new NodeSamples();
         Random random = new Random(11);
         for (String node : run.nodes()) {
@@ -39,8 +39,8 @@ public final class SyntheticNodes {
         return with(run, observed);
     }
 
-    public static RunData with(RunData run, NodeSamples observed) {
-        return new RunData(
+    public static ReportInput with(ReportInput run, NodeSamples observed) {
+        return new ReportInput(
                 run.path(),
                 run.test(),
                 run.faults(),
@@ -52,6 +52,6 @@ public final class SyntheticNodes {
                 observed,
                 run.metrics(),
                 null,
-                LoadRecord.NONE);
+                LoadWaitsRecord.NONE);
     }
 }

@@ -2,19 +2,19 @@ package dev.faultline.harness.report;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Outcome;
-import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.Calls;
-import dev.faultline.harness.report.stored.HistoryCalls;
+import dev.faultline.harness.report.stored.CallColumns;
+import dev.faultline.harness.report.stored.HistoryToCalls;
 import dev.faultline.harness.report.stored.LogLine;
 import dev.faultline.harness.report.stored.NodeSamples;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Counts;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,9 +32,9 @@ public final class SyntheticRun {
 
     private SyntheticRun() {}
 
-    public static RunData valid() {
+    public static ReportInput valid() {
         History history = new SyntheticCluster(1, false, KEYS).run(30, 200);
-        Calls calls = HistoryCalls.of(history);
+        CallColumns calls = HistoryToCalls.of(history);
         VerdictRecord verdict = new VerdictRecord(
                 "valid",
                 Figures.count(calls.size())
@@ -47,13 +47,13 @@ public final class SyntheticRun {
         return run(calls, test("linearizable", "valid"), faults(true), verdict, KEYS.get(0));
     }
 
-    public static RunData invalid() {
+    public static ReportInput invalid() {
         return invalid(KEYS);
     }
 
     /** A stale read on a node that is cut off; the keys may be called anything. */
-    public static RunData invalid(List<String> keys) {
-        Calls calls = HistoryCalls.of(new SyntheticCluster(7, true, keys).run(30, 200));
+    public static ReportInput invalid(List<String> keys) {
+        CallColumns calls = HistoryToCalls.of(new SyntheticCluster(7, true, keys).run(30, 200));
         List<VerdictRecord.Violation> violations = StaleReads.find(calls);
         VerdictRecord.Violation first = violations.get(0);
         VerdictRecord verdict = new VerdictRecord(
@@ -70,8 +70,8 @@ public final class SyntheticRun {
         return run(calls, test("serializable", "invalid"), faults(true), verdict, String.valueOf(first.key()));
     }
 
-    public static RunData unproved() {
-        Calls calls = HistoryCalls.of(new SyntheticCluster(3, false, KEYS).run(30, 200));
+    public static ReportInput unproved() {
+        CallColumns calls = HistoryToCalls.of(new SyntheticCluster(3, false, KEYS).run(30, 200));
         VerdictRecord verdict = new VerdictRecord(
                 "unknown",
                 "F2 has no proof: 50 of 50 datagrams passed the cut.",
@@ -88,27 +88,27 @@ public final class SyntheticRun {
         return run(calls, test("linearizable", null), faults(false), verdict, KEYS.get(0));
     }
 
-    public static RunData empty() {
+    public static ReportInput empty() {
         VerdictRecord verdict = new VerdictRecord(
                 "unknown", "No operation was recorded.", List.of(), List.of(), List.of(), Map.of(), 0);
-        return new RunData(
+        return new ReportInput(
                 "results/etcd-register/2026-11-22T15.30.11",
                 test("linearizable", null),
                 new FaultsRecord(List.of(), null, List.of("n2: etcd exited with code 1 at the start")),
                 verdict,
-                new Calls(),
-                RunData.Excerpt.NONE,
+                new CallColumns(),
+                ReportInput.Excerpt.NONE,
                 List.of(),
                 List.of(),
                 new NodeSamples(),
                 MetricsRecord.none(),
                 null,
-                LoadRecord.NONE);
+                LoadWaitsRecord.NONE);
     }
 
     /** A million calls over half an hour on one key, every tenth fails and every twentieth is unknown. */
-    public static RunData million() {
-        Calls calls = new Calls();
+    public static ReportInput million() {
+        CallColumns calls = new CallColumns();
         Random random = new Random(5);
         for (int i = 0; i < 1_000_000; i++) {
             long at = i * 1_800_000L;
@@ -158,8 +158,8 @@ public final class SyntheticRun {
         return run(calls, test("serializable", null), faults, verdict, "7");
     }
 
-    public static RunData with(RunData run, VerdictRecord verdict) {
-        return new RunData(
+    public static ReportInput with(ReportInput run, VerdictRecord verdict) {
+        return new ReportInput(
                 run.path(),
                 run.test(),
                 run.faults(),
@@ -171,27 +171,27 @@ public final class SyntheticRun {
                 new NodeSamples(),
                 MetricsRecord.none(),
                 null,
-                LoadRecord.NONE);
+                LoadWaitsRecord.NONE);
     }
 
     public static LogLine logLine(long at, String source, String text) {
-        return new LogLine(at, source, text, source + ".log", 1, LogText.Level.INFO, Set.of());
+        return new LogLine(at, source, text, source + ".log", 1, LogLineClassifier.Level.INFO, Set.of());
     }
 
-    public static RunData with(RunData run, List<LogLine> lines) {
-        return new RunData(
+    public static ReportInput with(ReportInput run, List<LogLine> lines) {
+        return new ReportInput(
                 run.path(),
                 run.test(),
                 run.faults(),
                 run.verdict(),
                 run.calls(),
-                new RunData.Excerpt(lines, lines.size() + 4000L, List.of(), List.of()),
+                new ReportInput.Excerpt(lines, lines.size() + 4000L, List.of(), List.of()),
                 run.files(),
                 run.gaps(),
                 new NodeSamples(),
                 MetricsRecord.none(),
                 null,
-                LoadRecord.NONE);
+                LoadWaitsRecord.NONE);
     }
 
     public static TestRecord test(String reads, @Nullable String expect) {
@@ -314,7 +314,8 @@ public final class SyntheticRun {
                 proved ? null : "iptables: no such chain");
     }
 
-    private static RunData run(Calls calls, TestRecord test, FaultsRecord faults, VerdictRecord verdict, String key) {
+    private static ReportInput run(
+            CallColumns calls, TestRecord test, FaultsRecord faults, VerdictRecord verdict, String key) {
         List<LogLine> lines = List.of(
                 logLine(2_998_000_000L, LogLine.HARNESS, "F1 inject: kill -9 412 (etcd) on n1, the leader"),
                 logLine(4_197_000_000L, "n4", "raft: no heartbeat from n1 for 1193 ms, n4 campaigns at term 3"),
@@ -326,19 +327,21 @@ public final class SyntheticRun {
                         "n5",
                         "etcd: range on key \"" + key + "\", serializable, served at revision 207"),
                 logLine(18_611_000_000L, LogLine.HARNESS, "F2 healed: 200 of 200 datagrams"));
-        return new RunData(
+        return new ReportInput(
                 "results/etcd-register/2026-11-22T15.30.11",
                 test,
                 faults,
                 verdict,
                 calls,
-                new RunData.Excerpt(lines, 4918, List.of(), List.of()),
-                List.of(new RunData.StoredFile("history.edn", 1_100_000), new RunData.StoredFile("replay.sh", 310)),
+                new ReportInput.Excerpt(lines, 4918, List.of(), List.of()),
+                List.of(
+                        new ReportInput.StoredFile("history.edn", 1_100_000),
+                        new ReportInput.StoredFile("replay.sh", 310)),
                 List.of(),
                 new NodeSamples(),
                 MetricsRecord.none(),
                 null,
-                LoadRecord.NONE);
+                LoadWaitsRecord.NONE);
     }
 
     private static List<VerdictRecord.Found> findings(String verdict, String sentence) {
@@ -350,7 +353,7 @@ public final class SyntheticRun {
                         "log-pattern", "valid", "No panic, fatal or corruption in 5 logs.", Map.of("lines", 4918)));
     }
 
-    private static Map<String, Counts> counts(Calls calls) {
+    private static Map<String, Counts> counts(CallColumns calls) {
         Map<String, long[]> n = new LinkedHashMap<>();
         calls.functions().forEach(f -> n.put(f, new long[3]));
         for (int i = 0; i < calls.size(); i++) {

@@ -24,7 +24,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.ReplicaRequestCount;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.harness.time.Seed;
 import java.io.IOException;
@@ -141,7 +141,8 @@ class LongRunTest {
         test.set("topology", mapper.valueToTree(new Topology(List.of(), groups, List.of("n1"))));
         mapper.writeValue(folder.test().toFile(), test);
         try (JsonLines lines = new JsonLines(folder.balancing())) {
-            lines.append(List.of(new RequestCount(0, "n2", 30, 0, 0), new RequestCount(0, "n3", 30, 0, 0)));
+            lines.append(
+                    List.of(new ReplicaRequestCount(0, "n2", 30, 0, 0), new ReplicaRequestCount(0, "n3", 30, 0, 0)));
         }
 
         judge(BY_KEY, WINDOW).withoutReport(folder);

@@ -28,7 +28,7 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.run.Log.Event;
 import dev.faultline.harness.run.internal.lifecycle.HistoryRecorder;
-import dev.faultline.harness.run.internal.lifecycle.Phases;
+import dev.faultline.harness.run.internal.lifecycle.PhaseComposer;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.RealScheduler;
 import dev.faultline.harness.time.Seed;
@@ -231,7 +231,8 @@ class RealTimeTest {
 
     private static int dueAfterSleeping(Duration slept, boolean realTime) {
         Context start = Context.start(1, new Seed(1));
-        Generator paced = ((Next.Ready) Phases.paced(READS, 100_000, realTime).next(start)).rest();
+        Generator paced =
+                ((Next.Ready) PhaseComposer.paced(READS, 100_000, realTime).next(start)).rest();
         int due = 0;
         while (paced.next(start.at(slept.toNanos())) instanceof Next.Ready ready) {
             paced = ready.rest();

@@ -21,7 +21,7 @@ import dev.faultline.harness.junit.ChaosRun;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.fault.FaultImpact;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.FaultFigures.Replies;
 import dev.faultline.harness.store.Json;
@@ -120,7 +120,7 @@ class ServedLocallyTest {
     @Test
     void the_report_shows_the_outage() {
         judge(Long.MAX_VALUE).withoutReport(folder);
-        RunData run = RunReader.read(folder);
+        ReportInput run = RunReader.read(folder);
 
         assertThat(FaultImpact.of(run, FaultSpan.of(run).get(0)).ok()).isZero();
         assertThat(IntStream.range(0, run.calls().size())

@@ -6,7 +6,7 @@ import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.StagedCluster;
-import dev.faultline.harness.run.connection.Connections;
+import dev.faultline.harness.run.connection.ClientConnector;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ class WarmUpTest {
 
     /** What is told, and after how many seconds, of a driver whose calls take so long and which is compiled for so long. */
     private String warmed(int callMillis, long compilingSeconds, int limitSeconds, boolean givenUp) {
-        Connections driver = new Connections() {
+        ClientConnector driver = new ClientConnector() {
             @Override
             public void prepare(Node node, Clock clock, BooleanSupplier stopped) {
                 throw new AssertionError("prepared again");
@@ -62,7 +62,7 @@ class WarmUpTest {
             }
         };
         long began = clock.nanos();
-        String told = new WarmUp(driver, clock, () -> givenUp)
+        String told = new JitWarmUp(driver, clock, () -> givenUp)
                 .driver(
                         new Workload.Shape(1, 1, 500, Duration.ofSeconds(limitSeconds)),
                         cluster,
@@ -91,11 +91,11 @@ class WarmUpTest {
 
     @Test
     void slow_runs_and_short_ones_begin_at_once() {
-        assertThat(WarmUp.isWorthIt(new Workload.Shape(3, 6, 500, Duration.ofSeconds(10))))
+        assertThat(JitWarmUp.isWorthIt(new Workload.Shape(3, 6, 500, Duration.ofSeconds(10))))
                 .isTrue();
-        assertThat(WarmUp.isWorthIt(new Workload.Shape(3, 6, 200, Duration.ofSeconds(60))))
+        assertThat(JitWarmUp.isWorthIt(new Workload.Shape(3, 6, 200, Duration.ofSeconds(60))))
                 .isFalse();
-        assertThat(WarmUp.isWorthIt(new Workload.Shape(3, 6, 5000, Duration.ofSeconds(5))))
+        assertThat(JitWarmUp.isWorthIt(new Workload.Shape(3, 6, 5000, Duration.ofSeconds(5))))
                 .isFalse();
     }
 }

@@ -38,7 +38,7 @@ class SecretsTest {
     void a_file_in_utf_16_holds_the_same_password(String encoding, @TempDir Path folder) throws IOException {
         Path file = Files.write(folder.resolve("password"), "pässword".getBytes(encoding));
 
-        assertThat(SecretFile.read(file)).isEqualTo("pässword");
+        assertThat(SecretFileReader.read(file)).isEqualTo("pässword");
     }
 
     @ParameterizedTest
@@ -48,7 +48,7 @@ class SecretsTest {
         Path file = Files.write(folder.resolve("password"), "pässword".getBytes(encoding));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> SecretFile.read(file))
+                .isThrownBy(() -> SecretFileReader.read(file))
                 .withMessageContaining("UTF-8");
     }
 

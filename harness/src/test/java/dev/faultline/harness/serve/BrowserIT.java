@@ -8,7 +8,7 @@ import dev.faultline.checkers.history.HistoryWriter;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Clock;
@@ -108,7 +108,7 @@ class BrowserIT {
     @Test
     void an_operation_a_fault_a_node_and_a_search_filter_the_logs() throws Exception {
         RunFolder run = new RunFolder(results.resolve("etcd-register").resolve(INVALID));
-        RunData data = RunReader.read(run);
+        ReportInput data = RunReader.read(run);
         Call cited = data.excerpt().requests().get(0).call();
         Files.writeString(
                 Files.createDirectories(run.logs("n2")).resolve("a #1.log"),

@@ -13,8 +13,8 @@ import dev.faultline.harness.report.SyntheticRun;
 import dev.faultline.harness.report.SyntheticStory;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.Calls;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.CallColumns;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.run.fault.KnownFaults;
 import dev.faultline.harness.store.ClaimRecord;
@@ -50,13 +50,13 @@ class ViewerIT {
     static Path folder;
 
     private static Chromium browser;
-    private static RunData run;
+    private static ReportInput run;
     private static URI report;
 
     @BeforeAll
     static void start() throws Exception {
         browser = Chromium.start(Chromium.installed(), Files.createDirectory(folder.resolve("profile")));
-        RunData marked = SyntheticRun.with(
+        ReportInput marked = SyntheticRun.with(
                 SyntheticRun.invalid(
                         SyntheticRun.KEYS.stream().map(key -> key + MARKUP).toList()),
                 List.of(
@@ -66,7 +66,7 @@ class ViewerIT {
         report = write("invalid", run);
     }
 
-    private static URI write(String name, RunData data) throws IOException {
+    private static URI write(String name, ReportInput data) throws IOException {
         return Files.writeString(folder.resolve(name + ".html"), Page.render(data))
                 .toUri();
     }
@@ -109,7 +109,7 @@ class ViewerIT {
     }
 
     private static Stream<Call> callsIn(double from, double to) {
-        Calls calls = run.calls();
+        CallColumns calls = run.calls();
         return IntStream.range(0, calls.size())
                 .filter(i -> calls.invokedAt(i) <= to * 1e9 && calls.overAt(i, run.timeoutNanos()) >= from * 1e9)
                 .mapToObj(calls::at);
@@ -304,7 +304,7 @@ class ViewerIT {
 
     @Test
     void an_unknown_run_opens_on_its_claims_which_lead_to_their_evidence() throws IOException {
-        RunData unknown = SyntheticRun.unproved();
+        ReportInput unknown = SyntheticRun.unproved();
         List<ClaimRecord> claims = List.of(RunReader.JSON.readValue("""
                 [{"code": "healthy-start", "statement": "it was healthy", "state": "SHOWN", "evidence": ["9 of 9"]},
                  {"code": "faults", "statement": "faults took effect", "state": "NOT_SHOWN", "problems": ["no proof"]},

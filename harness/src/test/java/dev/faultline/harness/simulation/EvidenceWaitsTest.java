@@ -21,7 +21,7 @@ import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +126,7 @@ class EvidenceWaitsTest extends RunsWithRefusedWrites {
         assertThat(faults()).hasSize(2);
         assertThat(faults().get(0).healStart()).isBetween(18 * SECOND, 19 * SECOND);
         assertThat(faults().get(0).timing().drift()).isEmpty();
-        assertThat(LoadRecord.read(folder).extendedTo()).isBetween(29 * SECOND, 31 * SECOND);
+        assertThat(LoadWaitsRecord.read(folder).extendedTo()).isBetween(29 * SECOND, 31 * SECOND);
     }
 
     @Test

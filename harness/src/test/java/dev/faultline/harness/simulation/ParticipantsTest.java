@@ -8,7 +8,7 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.TestBuilder;
-import dev.faultline.harness.run.internal.lifecycle.Participants;
+import dev.faultline.harness.run.internal.lifecycle.ParticipantFactory;
 import dev.faultline.harness.run.internal.lifecycle.RunContext;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.Monitoring;
@@ -48,16 +48,16 @@ class ParticipantsTest {
 
     private List<String> participants(dev.faultline.harness.run.Test test, Provider provider) {
         RunContext run = new RunContext(test, provider, new RunFolder(folder), Progress.UNHEARD, Clock.system());
-        return Participants.of(run, false).stream()
+        return ParticipantFactory.of(run, false).stream()
                 .map(each -> each.getClass().getSimpleName())
                 .toList();
     }
 
     @Test
     void the_capability_and_not_the_name_decides_whether_requests_are_counted() {
-        assertThat(participants(plain, new Lab("lab", true))).contains("RequestCounter");
+        assertThat(participants(plain, new Lab("lab", true))).contains("HttpRequestCounter");
         assertThat(participants(plain, new Lab("docker", false)))
-                .containsExactly("ReportedChecks", "TierProxies", "TierHealthChecks");
+                .containsExactly("NodeCheckRecorder", "TierProxies", "TierHealthChecks");
     }
 
     @Test
@@ -69,8 +69,8 @@ class ParticipantsTest {
             }
         }
 
-        assertThat(participants(plain, new Released("docker"))).contains("RequestCounter");
-        assertThat(participants(plain, new Released("lab"))).doesNotContain("RequestCounter");
+        assertThat(participants(plain, new Released("docker"))).contains("HttpRequestCounter");
+        assertThat(participants(plain, new Released("lab"))).doesNotContain("HttpRequestCounter");
     }
 
     @Test
@@ -102,13 +102,13 @@ class ParticipantsTest {
         assertThat(participants(everything, new Lab("lab", true)))
                 .containsExactly(
                         "BackupDrill",
-                        "ReportedChecks",
+                        "NodeCheckRecorder",
                         "PacketCapture",
                         "TierProxies",
-                        "DataCapture",
-                        "RequestCounter",
+                        "FailedNodeDataCapture",
+                        "HttpRequestCounter",
                         "TierHealthChecks",
-                        "Monitor",
-                        "MemberProber");
+                        "PrometheusMonitor",
+                        "SilentMemberProber");
     }
 }

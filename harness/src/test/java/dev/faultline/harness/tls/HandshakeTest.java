@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.tls.internal.CertificateAuthority;
-import dev.faultline.harness.tls.internal.Handshake;
+import dev.faultline.harness.tls.internal.HandshakeResult;
 import dev.faultline.harness.tls.internal.IssuedCertificate;
 import dev.faultline.harness.tls.internal.StartTlsPreamble;
 import java.io.IOException;
@@ -27,7 +27,7 @@ class HandshakeTest {
     private static final Node NODE =
             new Node("n1", InetAddress.getLoopbackAddress().getHostAddress(), null);
 
-    private static Handshake with(IssuedCertificate presented, StartTlsPreamble preamble) throws IOException {
+    private static HandshakeResult with(IssuedCertificate presented, StartTlsPreamble preamble) throws IOException {
         SSLSocketFactory sockets = AUTHORITY
                 .trusted()
                 .presenting(List.of(presented.certificate()), presented.key())
@@ -43,7 +43,7 @@ class HandshakeTest {
                         }
                     }))
                     .start();
-            return Handshake.with(NODE, listener.getLocalPort(), preamble, AUTHORITY.trusted());
+            return HandshakeResult.with(NODE, listener.getLocalPort(), preamble, AUTHORITY.trusted());
         }
     }
 
@@ -68,7 +68,7 @@ class HandshakeTest {
         IssuedCertificate old = AUTHORITY.issue("n1", List.of("n1"));
         IssuedCertificate renewed = AUTHORITY.issue("n1", List.of("n1"));
 
-        Handshake handshake = with(old, preamble);
+        HandshakeResult handshake = with(old, preamble);
 
         assertThat(handshake.accepted(old)).as("%s", handshake).isTrue();
         assertThat(handshake.accepted(renewed)).isFalse();
@@ -81,8 +81,8 @@ class HandshakeTest {
         IssuedCertificate expired = AUTHORITY.issue("n1", List.of("n1"), Instant.EPOCH);
         IssuedCertificate misnamed = AUTHORITY.issue("n2", List.of("n2"));
 
-        Handshake late = with(expired, StartTlsPreamble.NONE);
-        Handshake wrong = with(misnamed, StartTlsPreamble.NONE);
+        HandshakeResult late = with(expired, StartTlsPreamble.NONE);
+        HandshakeResult wrong = with(misnamed, StartTlsPreamble.NONE);
 
         assertThat(late.rejectedAsExpired(expired)).as("%s", late).isTrue();
         assertThat(late.rejectedAsExpired(misnamed)).isFalse();

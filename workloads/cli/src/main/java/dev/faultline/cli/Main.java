@@ -4,7 +4,7 @@ import dev.faultline.cli.internal.check.CheckCommand;
 import dev.faultline.cli.internal.check.FastArgumentParser;
 import dev.faultline.cli.internal.console.ErrorReport;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.cli.internal.console.UsageErrors;
 import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.option.Words;
@@ -36,7 +36,7 @@ public final class Main implements Runnable {
 
     public static void main(String[] arguments) {
         if (!isCheck(arguments)) {
-            Logging.quiet();
+            FileLoggingSetup.quiet();
         }
         System.exit(execute(arguments));
     }
@@ -51,7 +51,7 @@ public final class Main implements Runnable {
 
     /** Runs one command and returns its exit code. */
     static int execute(String... arguments) {
-        Logging.forgetFile();
+        FileLoggingSetup.forgetFile();
         try {
             CheckCommand plain = isCheck(arguments)
                     ? FastArgumentParser.parse(List.of(arguments).subList(1, arguments.length))

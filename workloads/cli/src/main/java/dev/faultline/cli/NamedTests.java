@@ -1,7 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.ci.internal.TestCase;
-import dev.faultline.cli.internal.run.NamedRuns;
+import dev.faultline.cli.internal.run.NamedTestRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class NamedTests {
 
     static List<DynamicTest> in(String file, Path results) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        NamedRuns.embedded(Path.of(file), results)
+        NamedTestRunner.embedded(Path.of(file), results)
                 .forEach((name, run) -> tests.add(DynamicTest.dynamicTest(name, () -> requirePassed(run.call()))));
         if (tests.isEmpty()) {
             throw new IllegalArgumentException(file + ": does not exist or has no tests");

@@ -2,7 +2,7 @@ package dev.faultline.cli;
 
 import dev.faultline.checkers.generate.GeneratedHistory;
 import dev.faultline.cli.internal.check.GenerateCommand;
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.harness.store.TemporaryFolder;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,7 +24,7 @@ final class StartupTraining {
     private StartupTraining() {}
 
     public static void main(String[] arguments) throws IOException {
-        Logging.quiet();
+        FileLoggingSetup.quiet();
         try (TemporaryFolder folder = TemporaryFolder.create("training")) {
             Path file = folder.path().resolve("history.edn");
             for (String object : List.of("register", "kv", "set", "counter", "list-append", "rw-register")) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.faultline.cli.internal.ci.Baseline;
+import dev.faultline.cli.internal.ci.BaselineObjectives;
 import dev.faultline.cli.internal.run.TestOptions;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -88,7 +88,7 @@ class CiReportsTest {
         Terminal.Ended first = paused("2s", "--seed", "5", "--json");
         Path run = Path.of(
                 new ObjectMapper().readTree(first.out().get(0)).get("run").asText());
-        Baseline baseline = Baseline.read(run, List.of());
+        BaselineObjectives baseline = BaselineObjectives.read(run, List.of());
 
         assertThat(baseline.settings(system("etcd")).has(Setting.OP_TIMEOUT)).isFalse();
         assertThat(baseline.settings(system("spark")).toString()).contains("--op-timeout 1s");
@@ -193,7 +193,7 @@ class CiReportsTest {
     }
 
     private static String availabilityBound(Path run) {
-        return Baseline.read(run, List.of()).objectives().stream()
+        return BaselineObjectives.read(run, List.of()).objectives().stream()
                 .filter(bound -> bound.startsWith("availability"))
                 .findFirst()
                 .orElseThrow();

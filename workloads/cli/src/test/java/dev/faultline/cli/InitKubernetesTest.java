@@ -3,7 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.kubernetes.internal.system.SettingsDraft;
+import dev.faultline.kubernetes.internal.system.InitSettingsDraft;
 import dev.faultline.kubernetes.internal.system.SystemDescription;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ class InitKubernetesTest {
 
     private String draft(String manifests) throws IOException {
         Files.writeString(folder.resolve("all.yaml"), manifests);
-        return Files.readString(SettingsDraft.write(folder, List.of()));
+        return Files.readString(InitSettingsDraft.write(folder, List.of()));
     }
 
     private SystemDescription read() {
@@ -227,8 +227,8 @@ class InitKubernetesTest {
         Path compose = Files.writeString(
                 folder.resolve("compose.yaml"), "configs:\n  k:\n    content: |\n      apiVersion: v1\n");
 
-        assertThat(SettingsDraft.appliesTo(compose)).isFalse();
-        assertThat(SettingsDraft.appliesTo(Files.writeString(folder.resolve("db.yaml"), DATABASE)))
+        assertThat(InitSettingsDraft.appliesTo(compose)).isFalse();
+        assertThat(InitSettingsDraft.appliesTo(Files.writeString(folder.resolve("db.yaml"), DATABASE)))
                 .isTrue();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.options.Catalogue;
+import dev.faultline.cli.internal.options.PluginCatalogue;
 import dev.faultline.harness.fault.catalogue.Faults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class ListCommandTest {
         for (String name : Faults.names()) {
             assertThat(out).anySatisfy(line -> assertThat(line).startsWith("  " + name + " "));
         }
-        for (String name : Catalogue.INSTALLED.systems().keySet()) {
+        for (String name : PluginCatalogue.INSTALLED.systems().keySet()) {
             assertThat(out)
                     .anySatisfy(line ->
                             assertThat(line).startsWith("  " + name + " ").contains("faults: "));
@@ -34,8 +34,8 @@ class ListCommandTest {
 
         assertThat(out).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 80);
         assertThat(String.join(" ", out).split(" +"))
-                .containsAll(Catalogue.INSTALLED.systems().keySet())
-                .containsAll(Catalogue.INSTALLED.workloads().keySet())
+                .containsAll(PluginCatalogue.INSTALLED.systems().keySet())
+                .containsAll(PluginCatalogue.INSTALLED.workloads().keySet())
                 .containsAll(Faults.names())
                 .containsAll(ModelCheck.models());
     }
@@ -111,7 +111,7 @@ class ListCommandTest {
         List<String> out = Terminal.list("verdicts");
 
         assertThat(out).contains("  etcd           INVALID  register reads=serializable (partition)");
-        assertThat(Catalogue.INSTALLED.systems().keySet())
+        assertThat(PluginCatalogue.INSTALLED.systems().keySet())
                 .as("systems with rows in matrix.txt")
                 .allMatch(name -> out.stream().anyMatch(line -> line.matches("  " + name + " +(IN)?VALID .*")));
     }

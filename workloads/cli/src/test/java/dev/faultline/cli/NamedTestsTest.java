@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.harness.store.internal.TestHistory;
 import java.io.IOException;
@@ -78,7 +78,7 @@ class NamedTestsTest {
         assertThat(printed(1, "nightly", file)).contains(again, "1 failed, 3 passed");
 
         List<DynamicTest> tests = NamedTests.in(file, folder);
-        Logging.forgetFile();
+        FileLoggingSetup.forgetFile();
         assertThat(tests).map(DynamicTest::getDisplayName).containsExactly("too-slow", "sound", "control", "muted");
         assertThatThrownBy(tests.get(0).getExecutable()::execute)
                 .hasMessageStartingWith("INVALID")
@@ -87,7 +87,7 @@ class NamedTestsTest {
         for (DynamicTest test : tests.subList(1, 4)) {
             test.getExecutable().execute();
         }
-        assertThat(Logging.file()).isEmpty();
+        assertThat(FileLoggingSetup.file()).isEmpty();
         assertThat(history())
                 .containsExactly(
                         "control failed 0 of 3",

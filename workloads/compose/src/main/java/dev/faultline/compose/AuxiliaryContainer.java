@@ -8,7 +8,7 @@ import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.docker.Neighbour;
-import dev.faultline.harness.run.internal.assertions.AssertionCollector;
+import dev.faultline.harness.run.internal.assertions.AssertionOutputContainer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
  *
  * @param replica which of its containers, from 1
  */
-record AuxiliaryContainer(Service service, String project, int replica, Optional<Certificates> certificates)
+record AuxiliaryContainer(Service service, String project, int replica, Optional<CertificateInstaller> certificates)
         implements Neighbour {
 
     @Override
@@ -40,7 +40,7 @@ record AuxiliaryContainer(Service service, String project, int replica, Optional
     public void configure(CreateContainerCmd command, Cluster cluster) {
         service.configure(command, cluster, "");
         if (service.asserts()) {
-            AssertionCollector.attach(command, cluster, service.name(), name());
+            AssertionOutputContainer.attach(command, cluster, service.name(), name());
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param byService the files of each service that gets any
  */
-record CertificateSettings(CertificateAuthority authority, Map<String, CertificateFiles> byService) {
+record CertificateSettings(CertificateAuthority authority, Map<String, CertificateEntry> byService) {
 
     static final String KEY = "certificates";
 
@@ -25,9 +25,9 @@ record CertificateSettings(CertificateAuthority authority, Map<String, Certifica
         if (setting.isText() || setting.isEmpty() || entries(setting).isEmpty()) {
             throw setting.wrong("must be a mapping such as {cert-file: /tls/node.pem}, or a list of them");
         }
-        Map<String, CertificateFiles> byService = new HashMap<>();
+        Map<String, CertificateEntry> byService = new HashMap<>();
         for (Setting entry : entries(setting)) {
-            CertificateFiles files = CertificateFiles.of(entry);
+            CertificateEntry files = CertificateEntry.of(entry);
             for (String service : services(entry, services)) {
                 if (byService.put(service, files) != null) {
                     throw entry.wrong(service + " already gets certificates from an earlier entry");
@@ -78,7 +78,7 @@ record CertificateSettings(CertificateAuthority authority, Map<String, Certifica
         return Stream.concat(ports.client().stream(), ports.peer().stream()).distinct();
     }
 
-    Optional<CertificateFiles> files(Service service) {
+    Optional<CertificateEntry> files(Service service) {
         return Optional.ofNullable(byService.get(service.name()));
     }
 }

@@ -22,7 +22,7 @@ record ClientUrl(@Nullable Object client, Login login) {
     private static final Pattern BEFORE_PASSWORD = Pattern.compile("(?i)^redis://[^:@]*(:)|^jdbc:.*?([?&;])password=");
     private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
 
-    static ClientUrl of(Setting section, FileSecrets secrets) {
+    static ClientUrl of(Setting section, SecretFinder secrets) {
         Object client = DeclaredChecks.replaceClient(section)
                 ? null
                 : UnresolvedProbePath.filled(section.need("client").plain(), section.need("client"));
@@ -56,7 +56,7 @@ record ClientUrl(@Nullable Object client, Login login) {
      * Returns the password that this value in a URL stands for. Returns empty, which leaves the URL unchanged, if the
      * value looks percent-encoded and no service gets it in either form.
      */
-    private static Optional<String> intended(String value, FileSecrets secrets) {
+    private static Optional<String> intended(String value, SecretFinder secrets) {
         Optional<String> decoded = Secret.decoded(value);
         boolean looksEncoded = decoded.isPresent() && ESCAPE.matcher(value).find() && !value.matches("(?s).*[&\\s].*");
         return decoded.filter(secrets::isGivenToService)

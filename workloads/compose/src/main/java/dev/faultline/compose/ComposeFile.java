@@ -1,7 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.compose.internal.ConfigsAndSecrets;
-import dev.faultline.compose.internal.Dependency;
+import dev.faultline.compose.internal.DependsOnCondition;
 import dev.faultline.compose.internal.EnvExample;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.SharedNetwork;
@@ -220,7 +220,7 @@ record ComposeFile(
             throw service.at().wrong("depends on itself: " + String.join(", ", way));
         }
         way.add(service.name());
-        for (Dependency need : service.needs()) {
+        for (DependsOnCondition need : service.needs()) {
             Service needed = services.get(need.service());
             if (needed == null) {
                 throw need.at()

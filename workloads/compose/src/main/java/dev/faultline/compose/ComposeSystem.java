@@ -4,7 +4,7 @@ import dev.faultline.clients.internal.OwnLoadClients;
 import dev.faultline.compose.internal.AssertionsSetting;
 import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.DeclaredTest;
-import dev.faultline.compose.internal.Dependency;
+import dev.faultline.compose.internal.DependsOnCondition;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
@@ -155,7 +155,7 @@ public final class ComposeSystem {
         ComposeFile file = assertions
                 .map(given -> written.withAssertionsIn(given.services()))
                 .orElse(written);
-        FileSecrets secrets = FileSecrets.of(file, sources);
+        SecretFinder secrets = SecretFinder.of(file, sources);
         DeclaredChecks.requireOwnVariables(file.top(), secrets.asWritten(), file.missing());
         FaultlineSection settings = FaultlineSection.of(file, secrets);
         settings.groups()
@@ -169,8 +169,9 @@ public final class ComposeSystem {
             environment.forEach(Secrets::addSetting); // a client program inherits all of it, and may print it
         }
         ServicePlacement places = placement(file, settings, reachable);
-        Optional<Certificates> certificates = settings.certificates().map(given -> new Certificates(given, places));
-        Startup startup = new Startup(file, settings, placement(file, settings, awaited), certificates);
+        Optional<CertificateInstaller> certificates =
+                settings.certificates().map(given -> new CertificateInstaller(given, places));
+        PostStartSetup startup = new PostStartSetup(file, settings, placement(file, settings, awaited), certificates);
         Function<Node, Guest> guests = node -> new ServiceContainer(places.on(node), node, certificates);
         Systems systems = builder(file.project().name(), settings, guests)
                 .members(places::member)
@@ -182,10 +183,11 @@ public final class ComposeSystem {
                 .once(startup)
                 .origin(new Origin(
                         sources.word(),
-                        PlainYaml.of(secrets.masked()),
+                        ResolvedYamlWriter.of(secrets.masked()),
                         variables,
                         MonitoringSetting.of(file.top().need(ComposeFile.SECTION)),
-                        PortableFile.of(file, sources, secrets, variables).asFile(),
+                        PortableFileRewriter.of(file, sources, secrets, variables)
+                                .asFile(),
                         auxiliaries(file, settings)));
         assertions.ifPresent(given -> systems.client(AssertionSettings.Source.class, () -> given));
         certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
@@ -201,8 +203,8 @@ public final class ComposeSystem {
                                 .map(Service::name),
                         file.services().values().stream()
                                 .flatMap(service -> service.needs().stream())
-                                .filter(need -> need.condition().equals(Dependency.COMPLETED))
-                                .map(Dependency::service))
+                                .filter(need -> need.condition().equals(DependsOnCondition.COMPLETED))
+                                .map(DependsOnCondition::service))
                 .toList();
         return file.services().values().stream()
                 .filter(service -> service.replicas() > 0 && !settings.nodes().contains(service))

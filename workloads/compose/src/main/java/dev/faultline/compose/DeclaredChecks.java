@@ -2,15 +2,15 @@ package dev.faultline.compose;
 
 import dev.faultline.clients.Login;
 import dev.faultline.clients.internal.http.CommandCondition;
-import dev.faultline.clients.internal.http.HttpProbe;
-import dev.faultline.compose.internal.CommandProbe;
+import dev.faultline.clients.internal.http.HttpCheckProbe;
+import dev.faultline.compose.internal.CommandCheckProbe;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.docker.Neighbour;
 import dev.faultline.harness.secret.Secrets;
-import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.CheckResultRecord.When;
 import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.harness.system.internal.NamedCheck;
 import dev.faultline.harness.system.internal.UserCommand;
@@ -127,12 +127,12 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, LoadCommand> loads, b
             } else if (control.hasEntries()) {
                 control.allow(List.of("in", "run"));
                 command = command(control, false);
-            } else if (check instanceof CommandProbe probe) {
+            } else if (check instanceof CommandCheckProbe probe) {
                 command = probe.command().withArguments(DeclaredActions.command(control));
             } else {
                 throw control.wrong("must be {in: SERVICE, run: COMMAND} or {run: {local: COMMAND}} for a request");
             }
-            return new CommandProbe.Control(command);
+            return new CommandCheckProbe.Control(command);
         }
 
         private static List<Integer> exitCodes(Setting entry, String key, int min) {
@@ -141,13 +141,13 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, LoadCommand> loads, b
                     .toList();
         }
 
-        private CommandProbe probe(Setting entry, When when) {
+        private CommandCheckProbe probe(Setting entry, When when) {
             Optional<CommandCondition> expected = entry.get("expect", Reader::condition);
             List<Integer> falseExits = exitCodes(entry, "false-exits", 0);
             if (falseExits.contains(expected.map(CommandCondition::exitCode).orElse(0))) {
                 throw entry.need("false-exits").wrong("must not include the exit code that the check expects");
             }
-            return new CommandProbe(command(entry, false), when, expected, falseExits);
+            return new CommandCheckProbe(command(entry, false), when, expected, falseExits);
         }
 
         private static CommandCondition condition(Setting expect) {
@@ -173,7 +173,7 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, LoadCommand> loads, b
             String request = entry.need("request").text();
             String condition = entry.need("expect").text();
             try {
-                return new HttpProbe(client, login, ports, request, condition, when);
+                return new HttpCheckProbe(client, login, ports, request, condition, when);
             } catch (IllegalArgumentException e) {
                 throw entry.wrong(String.valueOf(e.getMessage()).replaceFirst("^client: probe", "request"));
             }

@@ -5,7 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.GuestCheck;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.image.Check;
-import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Shutdown;
 import java.io.ByteArrayOutputStream;
@@ -97,11 +97,12 @@ final class DependencyWaits {
     private static List<String> log(Node node, Guests guests) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         try {
-            guests.copyLog(node, LogText.LINES_SEARCHED, log);
+            guests.copyLog(node, LogLineClassifier.LINES_SEARCHED, log);
         } catch (IOException e) {
             return List.of("its log cannot be read: " + e.getMessage());
         }
-        return LogText.summary(log.toString(StandardCharsets.UTF_8).lines().toList(), Excerpts.LOG_LINES);
+        return LogLineClassifier.summary(
+                log.toString(StandardCharsets.UTF_8).lines().toList(), Excerpts.LOG_LINES);
     }
 
     private static String output(List<String> lines) {

@@ -86,7 +86,7 @@ record FaultlineSection(
             "slow-after",
             "leader-timeout");
 
-    static FaultlineSection of(ComposeFile file, FileSecrets secrets) {
+    static FaultlineSection of(ComposeFile file, SecretFinder secrets) {
         Setting section = file.top()
                 .get(ComposeFile.SECTION)
                 .orElseThrow(

@@ -2,7 +2,7 @@ package dev.faultline.compose;
 
 import dev.faultline.compose.internal.AssertionsSetting;
 import dev.faultline.compose.internal.BackupSetting;
-import dev.faultline.compose.internal.CommandProbe;
+import dev.faultline.compose.internal.CommandCheckProbe;
 import dev.faultline.compose.internal.MonitoringSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
@@ -51,7 +51,7 @@ public final class ForeignServices {
             List.of(CertificateSettings.KEY, BackupSetting.KEY, MonitoringSetting.KEY, AssertionsSetting.KEY);
 
     private final ComposeFile file;
-    private final FileSecrets secrets;
+    private final SecretFinder secrets;
     private final FaultlineSection settings;
     private final ServicePlacement places;
     private final List<Topology.Member> members = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class ForeignServices {
         Project project = section.project();
         Setting top = section.under(ComposeFile.SECTION).withFile(services(outlines, project));
         file = new ComposeFile(project, top, ComposeFile.services(top, project), Set.of(), Set.of());
-        secrets = FileSecrets.of(file, Optional.empty());
+        secrets = SecretFinder.of(file, Optional.empty());
         settings = FaultlineSection.of(file, secrets);
         if (settings.once().stream().anyMatch(step -> step.service().isPresent())) {
             throw section.wrong("once must be a command here, not a service");
@@ -95,9 +95,9 @@ public final class ForeignServices {
             throw section.wrong("a load must have run: {local: COMMAND} here");
         }
         if (settings.checks().checks().stream()
-                .anyMatch(check -> (check.probe() instanceof CommandProbe probe
+                .anyMatch(check -> (check.probe() instanceof CommandCheckProbe probe
                                 && probe.command().neighbour().isPresent())
-                        || (check.control().orElse(null) instanceof CommandProbe.Control control
+                        || (check.control().orElse(null) instanceof CommandCheckProbe.Control control
                                 && control.command().neighbour().isPresent()))) {
             throw section.wrong("a check or control must run in a node or be local here");
         }
@@ -124,7 +124,7 @@ public final class ForeignServices {
 
     /** Returns a copy that takes each node's login from the settings that {@code actual} returns for that node. */
     public ForeignServices loggingInWith(Function<Node, ForeignServices> actual) {
-        return new ForeignServices(this, LoginByNode.of(settings, node -> actual.apply(node).settings));
+        return new ForeignServices(this, PerRunLoginSettings.of(settings, node -> actual.apply(node).settings));
     }
 
     /** Reads settings from the text of a file, where they may also stand under {@code x-faultline}. */
@@ -164,7 +164,8 @@ public final class ForeignServices {
         outlines.forEach(outline -> services.put(
                 outline.name(),
                 Map.of("image", outline.image(), "scale", outline.replicas().size(), "expose", outline.ports())));
-        return YamlFile.parse(PlainYaml.of(Map.of("services", services)), project.name(), project, text -> text);
+        return YamlFile.parse(
+                ResolvedYamlWriter.of(Map.of("services", services)), project.name(), project, text -> text);
     }
 
     /** The replicas that are nodes. */
@@ -206,7 +207,7 @@ public final class ForeignServices {
                 .nodes(new NodeRange(count, count, count))
                 .origin(new Origin(
                         word,
-                        PlainYaml.of(secrets.masked()),
+                        ResolvedYamlWriter.of(secrets.masked()),
                         RecordedVariables.NONE,
                         Monitoring.NONE,
                         Map.of(),
@@ -220,7 +221,7 @@ public final class ForeignServices {
         return (cluster, options) -> IntStream.range(
                         done.getOrDefault(cluster, 0), settings.once().size())
                 .forEach(step -> {
-                    SetupSteps.runCommand(settings.once().get(step), cluster, places, settings);
+                    SetupStepRunner.runCommand(settings.once().get(step), cluster, places, settings);
                     done.put(cluster, step + 1);
                 });
     }

@@ -41,7 +41,7 @@ final class LeaderProbe implements LeaderFinder {
     private final Optional<Duration> timeout;
     private final Optional<ClientTls> tls;
     private final Map<String, HttpClient> byServerName = new ConcurrentHashMap<>();
-    private final LeaderTimeout derived = new LeaderTimeout();
+    private final LeaderProbeTimeout derived = new LeaderProbeTimeout();
     private final Clock clock = Clock.system();
 
     /**

@@ -12,7 +12,7 @@ final class LoginSettings {
     private LoginSettings() {}
 
     /** The credentials, without TLS. */
-    static Login of(Setting section, FileSecrets secrets) {
+    static Login of(Setting section, SecretFinder secrets) {
         Optional<String> user = section.get("user", Setting::text);
         Optional<String> password = section.get("password", secrets::password);
         Optional<String> token = section.get("token", secrets::password);

@@ -5,7 +5,7 @@ import dev.faultline.compose.internal.Environment;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
-import dev.faultline.harness.secret.SecretFile;
+import dev.faultline.harness.secret.SecretFileReader;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class PasswordSetting {
                 return find(password.need("pattern"), path);
             }
             try {
-                return SecretFile.read(path.path());
+                return SecretFileReader.read(path.path());
             } catch (IllegalArgumentException e) {
                 throw path.wrong(String.valueOf(e.getMessage()));
             }

@@ -10,13 +10,13 @@ import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guest;
-import dev.faultline.harness.run.internal.assertions.AssertionCollector;
+import dev.faultline.harness.run.internal.assertions.AssertionOutputContainer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The container that runs a service on a node. */
-record ServiceContainer(Service service, Node node, Optional<Certificates> certificates) implements Guest {
+record ServiceContainer(Service service, Node node, Optional<CertificateInstaller> certificates) implements Guest {
 
     @Override
     public String image() {
@@ -27,7 +27,7 @@ record ServiceContainer(Service service, Node node, Optional<Certificates> certi
     public void configure(CreateContainerCmd command, Node node, Cluster cluster) {
         service.configure(command, cluster, node.name());
         if (service.asserts()) {
-            AssertionCollector.attach(
+            AssertionOutputContainer.attach(
                     command,
                     cluster,
                     service.name(),

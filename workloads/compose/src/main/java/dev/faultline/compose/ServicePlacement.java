@@ -1,6 +1,6 @@
 package dev.faultline.compose;
 
-import dev.faultline.compose.internal.HostNames;
+import dev.faultline.compose.internal.HostAndDnsSettings;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
@@ -82,7 +82,7 @@ final class ServicePlacement {
 
     /** The host of one of a service's containers. */
     static HostSettings host(String project, Service service, int replica) {
-        return HostNames.named(
+        return HostAndDnsSettings.named(
                 container(service, replica).replace('_', '-'),
                 List.of(service.name(), project + "-" + service.name() + "-" + replica),
                 service.host());

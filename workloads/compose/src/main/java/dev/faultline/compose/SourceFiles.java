@@ -166,7 +166,7 @@ record SourceFiles(String word, List<Path> paths, List<String> names, Path start
         return file.get("services").isEmpty()
                 ? file
                 : file.changed(entry -> entry.name().equals("services")
-                        ? entry.changed(new ExtendedServices(entry, this, reading)::whole)
+                        ? entry.changed(new ExtendsResolver(entry, this, reading)::whole)
                         : entry);
     }
 

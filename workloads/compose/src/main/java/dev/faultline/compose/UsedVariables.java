@@ -34,7 +34,8 @@ final class UsedVariables {
      *
      * @param shell the environment of this process
      */
-    static RecordedVariables of(ComposeFile file, SourceFiles sources, Map<String, String> shell, FileSecrets secrets) {
+    static RecordedVariables of(
+            ComposeFile file, SourceFiles sources, Map<String, String> shell, SecretFinder secrets) {
         Map<String, String> known = file.project().variables();
         Set<String> names = names(file, shell);
         names.forEach(name -> secrets.addVariable(name, known.getOrDefault(name, "")));

@@ -64,7 +64,7 @@ class ComposeConfigTest {
     void the_stored_file_means_the_same_when_it_is_read_again(String project) {
         ComposeFile file = read(project);
         Project same = file.project();
-        String stored = PlainYaml.of(file.top().plain());
+        String stored = ResolvedYamlWriter.of(file.top().plain());
 
         assertThat(YamlFile.parse(stored, "system.yaml", same, text -> text.replace("$$", "$"))
                         .plain())

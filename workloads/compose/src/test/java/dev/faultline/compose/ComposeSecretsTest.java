@@ -37,7 +37,7 @@ class ComposeSecretsTest {
     private ClientUrl client(String text, Map<String, String> shell) throws IOException {
         SourceFiles sources = SourceFiles.of(write("compose.yaml", text), "compose.yaml", shell);
         ComposeFile file = ComposeFile.read(sources, shell);
-        return ClientUrl.of(file.top().need(ComposeFile.SECTION), FileSecrets.of(file, sources));
+        return ClientUrl.of(file.top().need(ComposeFile.SECTION), SecretFinder.of(file, sources));
     }
 
     @Test

@@ -8,8 +8,8 @@ import dev.faultline.compose.yaml.Project;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
 import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.harness.system.internal.NamedCheck.Answer;
 import dev.faultline.harness.system.internal.NamedCheck.Baseline;
@@ -169,7 +169,8 @@ class DeclaredChecksTest {
         Files.writeString(directory.resolve("token"), "kx81-hidden-4711");
         Answer answer = evaluate("run: {local: cat token}", 1234);
 
-        assertThat(CheckRecord.reported("rule", CheckRecord.When.ALWAYS, answer.outcome(), null, answer.output())
+        assertThat(CheckResultRecord.reported(
+                                "rule", CheckResultRecord.When.ALWAYS, answer.outcome(), null, answer.output())
                         .output())
                 .isEqualTo("***");
     }

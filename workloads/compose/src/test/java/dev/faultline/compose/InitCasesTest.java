@@ -128,7 +128,7 @@ class InitCasesTest {
 
         SourceFiles sources = SourceFiles.of(file, "compose.yaml", Map.of());
         ComposeFile read = ComposeFile.read(sources, Map.of());
-        ClientUrl client = ClientUrl.of(read.top().need(ComposeFile.SECTION), FileSecrets.of(read, sources));
+        ClientUrl client = ClientUrl.of(read.top().need(ComposeFile.SECTION), SecretFinder.of(read, sources));
         assertThat(client.login().password()).contains(password);
         assertThat(Secrets.mask("got " + password)).isEqualTo("got " + Secrets.MASK);
     }

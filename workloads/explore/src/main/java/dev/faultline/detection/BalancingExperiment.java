@@ -117,8 +117,8 @@ final class BalancingExperiment {
                 seconds.size(),
                 Objects.requireNonNull(load.fairness(), "no read was served"),
                 Objects.requireNonNull(load.maxOverMean(), "no read was served"),
-                new Distribution(seconds).of(0.99),
+                new DurationDistribution(seconds).of(0.99),
                 failoverSeconds.size(),
-                failoverSeconds.isEmpty() ? null : Double.valueOf(new Distribution(failoverSeconds).of(0.5)));
+                failoverSeconds.isEmpty() ? null : Double.valueOf(new DurationDistribution(failoverSeconds).of(0.5)));
     }
 }

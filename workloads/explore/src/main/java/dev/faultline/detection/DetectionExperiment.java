@@ -82,7 +82,7 @@ final class DetectionExperiment implements Observer {
     }
 
     private Detected result(int minutes, Disturbance disturbance, DetectorSetting setting) {
-        Distribution distribution = new Distribution(times);
+        DurationDistribution distribution = new DurationDistribution(times);
         int missed = (int) times.stream().filter(time -> time.isInfinite()).count();
         return new Detected(
                 disturbance.title,

@@ -166,7 +166,7 @@ final class ReliabilityExperiment implements Observer {
     }
 
     private static Repair repair(String part, List<Double> seconds) {
-        Distribution distribution = new Distribution(seconds);
+        DurationDistribution distribution = new DurationDistribution(seconds);
         return new Repair(
                 part,
                 seconds.size(),
@@ -178,7 +178,7 @@ final class ReliabilityExperiment implements Observer {
     }
 
     List<Formula> formulas() {
-        double meanLife = new Distribution(lifetimes).mean();
+        double meanLife = new DurationDistribution(lifetimes).mean();
         double up = (double) nodesUp / samples / cluster.nodes;
         double majority = (double) majorities / samples;
         List<Formula> formulas = new ArrayList<>();

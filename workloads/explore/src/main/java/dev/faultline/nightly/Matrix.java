@@ -1,6 +1,6 @@
 package dev.faultline.nightly;
 
-import dev.faultline.harness.internal.ShellWords;
+import dev.faultline.harness.internal.CommandSplitter;
 import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.store.Formats;
 import dev.faultline.nightly.internal.MatrixFile;
@@ -45,7 +45,7 @@ public final class Matrix {
             if (text.length() > LINE_CHARS_MAX) {
                 throw new IllegalArgumentException("the line is longer than " + LINE_CHARS_MAX + " characters");
             }
-            return ShellWords.splitMatrixLine(text);
+            return CommandSplitter.splitMatrixLine(text);
         }
 
         /** The {@code NAME=value} words at the start of the line, which set variables of a Compose file. */

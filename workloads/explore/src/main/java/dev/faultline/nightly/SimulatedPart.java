@@ -2,7 +2,7 @@ package dev.faultline.nightly;
 
 import dev.faultline.ci.internal.OutcomeSymptoms;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
@@ -80,7 +80,7 @@ public final class SimulatedPart {
                                 null,
                                 test.command(),
                                 0,
-                                ResultRecorder.symptomsOfCrash(String.valueOf(e.getMessage()))));
+                                TestHistoryRecorder.symptomsOfCrash(String.valueOf(e.getMessage()))));
             }
             line.runs().sort(Comparator.comparingLong(Ran::seed));
         }

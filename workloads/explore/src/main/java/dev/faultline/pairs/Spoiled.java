@@ -2,7 +2,7 @@ package dev.faultline.pairs;
 
 import dev.faultline.harness.fault.catalogue.FaultChain;
 import dev.faultline.harness.fault.catalogue.FaultPair;
-import dev.faultline.harness.internal.legacy.OldRecords;
+import dev.faultline.harness.internal.legacy.OldRecordInference;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public final class Spoiled {
     /** The fault of each cause. A busy machine belongs to no claim, and spoils no pair by itself. */
     private static List<Optional<String>> faults(VerdictRecord verdict) {
         return verdict.claims().isEmpty()
-                ? causes(verdict).stream().map(OldRecords::fault).toList()
+                ? causes(verdict).stream().map(OldRecordInference::fault).toList()
                 : verdict.causes().stream()
                         .filter(cause -> cause.claim() != null)
                         .map(cause -> Optional.ofNullable(cause.fault()))

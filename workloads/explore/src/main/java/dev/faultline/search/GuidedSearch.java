@@ -9,7 +9,7 @@ import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import dev.faultline.harness.time.Dice;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.sim.SimulationProvider;
@@ -238,8 +238,8 @@ public final class GuidedSearch implements RunWatch {
                             space.nodes(),
                             test.system(),
                             limit.multipliedBy(2)
-                                    .plusNanos(LoadRecord.read(folder).waits().stream()
-                                            .mapToLong(LoadRecord.Wait::nanos)
+                                    .plusNanos(LoadWaitsRecord.read(folder).waits().stream()
+                                            .mapToLong(LoadWaitsRecord.Wait::nanos)
                                             .sum()))
                     .stream()
                     .filter(fault -> fault.at().plus(fault.lead()).compareTo(limit) < 0)

@@ -11,7 +11,7 @@ import dev.faultline.harness.run.asked.AskedOperations;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.replay.internal.ShrunkTest;
+import dev.faultline.replay.internal.ShrunkTestDetector;
 import dev.faultline.search.internal.ScheduleBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -212,6 +212,6 @@ public record Candidate(
                 test.words(),
                 List.of(),
                 // The file is not read, but the run must wait only for what the stored result will wait for.
-                applyTo(test.settings().withOnlySchedule(Path.of(ShrunkTest.SCHEDULE))));
+                applyTo(test.settings().withOnlySchedule(Path.of(ShrunkTestDetector.SCHEDULE))));
     }
 }

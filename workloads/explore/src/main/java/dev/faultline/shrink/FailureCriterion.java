@@ -3,7 +3,7 @@ package dev.faultline.shrink;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.Symptoms;
-import dev.faultline.replay.internal.CauseCodes;
+import dev.faultline.replay.internal.ShrinkableCauses;
 import java.util.Collections;
 import java.util.List;
 
@@ -19,8 +19,8 @@ sealed interface FailureCriterion {
         if (verdict.kind() != VerdictKind.UNKNOWN) {
             return new SameViolation(Harm.of(verdict), SameViolation.messages(verdict));
         }
-        List<String> causes = CauseCodes.of(verdict);
-        String cause = CauseCodes.principal(verdict)
+        List<String> causes = ShrinkableCauses.of(verdict);
+        String cause = ShrinkableCauses.principal(verdict)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "RUN: is unknown, but not for a cause in the system, so a smaller run would show nothing: "
                                 + verdict.sentence()));
@@ -51,18 +51,19 @@ sealed interface FailureCriterion {
     record SameCause(String cause, List<String> all) implements FailureCriterion {
         @Override
         public boolean isShownBy(VerdictRecord other) {
-            List<String> causes = CauseCodes.of(other);
+            List<String> causes = ShrinkableCauses.of(other);
             // A small run cannot be expected to meet every rare condition.
             return other.kind() == VerdictKind.UNKNOWN
                     && causes.contains(cause)
                     && causes.stream()
-                            .allMatch(code ->
-                                    all.contains(code) || CauseCodes.isStall(code) || code.equals("check-never-held"));
+                            .allMatch(code -> all.contains(code)
+                                    || ShrinkableCauses.isStall(code)
+                                    || code.equals("check-never-held"));
         }
 
         @Override
         public boolean allowsOtherTiming() {
-            return CauseCodes.isStall(cause);
+            return ShrinkableCauses.isStall(cause);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.shrink;
 
 import dev.faultline.harness.objective.Objectives;
-import dev.faultline.harness.run.internal.load.OverloadVerdict;
+import dev.faultline.harness.run.internal.load.OverloadRecoveryVerdict;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
@@ -35,7 +35,7 @@ public record Harm(String checker, Set<String> words) {
             throw new IllegalArgumentException(
                     "RUN: is invalid only because it missed an objective; shrinking needs a violation found by a checker");
         }
-        if (first.checker().equals(OverloadVerdict.NAME)) {
+        if (first.checker().equals(OverloadRecoveryVerdict.NAME)) {
             throw new IllegalArgumentException(
                     "RUN: is invalid because the system stayed overloaded; shrinking needs a violation in the history");
         }

@@ -12,7 +12,7 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.replay.ExplainedFailures;
-import dev.faultline.replay.internal.ShrunkTest;
+import dev.faultline.replay.internal.ShrunkTestDetector;
 import dev.faultline.sim.SimulationProvider;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,7 +99,7 @@ public final class Shrink {
         ShrinkOrigin.write(run, folder);
         Path schedule = folder.asked();
         if (smallest.generated().isPresent()) {
-            schedule = folder.path().resolve(ShrunkTest.SCHEDULE);
+            schedule = folder.path().resolve(ShrunkTestDetector.SCHEDULE);
             ScheduleFile.write(schedule, smallest.faults());
         } else {
             ScriptedOperationsFile.write(schedule, smallest.faults(), smallest.asked());

@@ -37,7 +37,7 @@ public final class Sweep implements SweepExecutor {
     private final Predicate<Outcome> kept;
     private final RunWatch watch;
     private final List<Outcome> outcomes = new ArrayList<>();
-    private final KeptRuns keptRuns;
+    private final KeptRunStore keptRuns;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private volatile boolean stopped;
 
@@ -64,7 +64,7 @@ public final class Sweep implements SweepExecutor {
         this.cores = cores;
         this.kept = kept;
         this.watch = watch;
-        this.keptRuns = new KeptRuns(provider, clock);
+        this.keptRuns = new KeptRunStore(provider, clock);
     }
 
     /** Creates local sweeps with this many concurrent runs. */

@@ -35,7 +35,7 @@ public final class SweepElsewhere implements SweepExecutor {
     private final Class<? extends ParcelWorker> worker;
     private final Path results;
     private final Kept kept;
-    private final KeptRuns keptRuns = new KeptRuns(new SimulationProvider(), Clock.system());
+    private final KeptRunStore keptRuns = new KeptRunStore(new SimulationProvider(), Clock.system());
     private final BlockingQueue<Test> waiting = new ArrayBlockingQueue<>(BatchSizer.TESTS_MAX);
     private final List<Outcome> outcomes = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();

@@ -4,7 +4,7 @@ import static dev.faultline.table.Table.require;
 
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.nightly.internal.Expectation;
+import dev.faultline.nightly.internal.SymptomExpectation;
 import dev.faultline.table.Row.Note;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,7 +72,8 @@ public record PublishedBug(Row row, String title, String source, String symptom,
 
     /** Whether a run found this bug, and not merely some violation. */
     public boolean isShownBy(VerdictRecord verdict) {
-        return !new Expectation(Optional.of(Pattern.compile(symptom)), tries, Optional.empty()).missesSymptom(verdict);
+        return !new SymptomExpectation(Optional.of(Pattern.compile(symptom)), tries, Optional.empty())
+                .missesSymptom(verdict);
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.faultline.table;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.store.HasVerdict;
 import dev.faultline.nightly.Matrix;
-import dev.faultline.nightly.internal.Expectation;
+import dev.faultline.nightly.internal.SymptomExpectation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,10 +95,10 @@ public record Row(Matrix.Line line, Map<Note, String> notes) implements HasVerdi
     }
 
     /** @throws IllegalArgumentException in one line if a note is malformed */
-    public Expectation expectation() {
+    public SymptomExpectation expectation() {
         String tries = note(Note.TRIES).orElse("1");
         Table.require(tries.matches("[1-9]\\d?"), "tries must be a number from 1 to 99");
-        return new Expectation(pattern(Note.SYMPTOM), Integer.parseInt(tries), pattern(Note.STALL));
+        return new SymptomExpectation(pattern(Note.SYMPTOM), Integer.parseInt(tries), pattern(Note.STALL));
     }
 
     private Optional<Pattern> pattern(Note note) {

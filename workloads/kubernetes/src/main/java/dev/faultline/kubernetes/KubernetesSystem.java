@@ -2,7 +2,7 @@ package dev.faultline.kubernetes;
 
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
-import dev.faultline.kubernetes.internal.safety.Contexts;
+import dev.faultline.kubernetes.internal.safety.KubeContextSelector;
 import dev.faultline.kubernetes.internal.system.SystemRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public final class KubernetesSystem {
      */
     public SystemUnderTest build() {
         if (context.isEmpty()) {
-            throw Contexts.missing();
+            throw KubeContextSelector.missing();
         }
         ClusterChoice choice = new ClusterChoice(kubeconfig, context, namespace, toolsImage);
         return new SystemRequest(system, word, choice, List.copyOf(values), settings, allowed).build();

@@ -8,7 +8,7 @@ import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Shutdown;
-import dev.faultline.replay.internal.CauseCodes;
+import dev.faultline.replay.internal.ShrinkableCauses;
 import java.util.Optional;
 
 /**
@@ -25,7 +25,7 @@ public final class ExplainedFailures implements Aftermath {
             failure.get().keep();
             // A run that a signal has cut short would replay to its planned end.
             if (verdict.kind() == VerdictKind.INVALID
-                    || (CauseCodes.principal(verdict).isPresent() && !Shutdown.hasBegun())) {
+                    || (ShrinkableCauses.principal(verdict).isPresent() && !Shutdown.hasBegun())) {
                 failure.get().tell(clock);
             }
         }

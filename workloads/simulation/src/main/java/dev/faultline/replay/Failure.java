@@ -17,8 +17,8 @@ import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.node.sim.Observer;
 import dev.faultline.node.sim.World;
-import dev.faultline.replay.internal.CauseCodes;
-import dev.faultline.replay.internal.ShrunkTest;
+import dev.faultline.replay.internal.ShrinkableCauses;
+import dev.faultline.replay.internal.ShrunkTestDetector;
 import dev.faultline.replay.internal.TraceFilter;
 import dev.faultline.sim.SimulationProvider;
 import java.io.IOException;
@@ -93,7 +93,7 @@ public final class Failure {
             return TraceWindow.between(
                     filter.from(), filter.to(), filter.from() == Long.MIN_VALUE ? filter.to() : filter.from());
         }
-        return ShrunkTest.isShrunk(test)
+        return ShrunkTestDetector.isShrunk(test)
                 ? TraceWindow.between(
                         Long.MIN_VALUE, Long.MAX_VALUE, focus.window().focus())
                 : focus.window();
@@ -106,12 +106,12 @@ public final class Failure {
                 FailurePoint.onViolation(verdict, history).or(() -> FailurePoint.onFatalEvent(run, verdict));
         List<String> messages = Symptoms.fatalMessages(verdict);
         if (focus.isEmpty() && !messages.isEmpty()) {
-            focus = observe(world -> new FatalOutput(messages, origin), clock)
+            focus = observe(world -> new FirstFatalLineFinder(messages, origin), clock)
                     .first()
                     .map(FailurePoint::on);
         }
-        if (focus.isEmpty() && CauseCodes.hasOutage(verdict)) {
-            focus = Outage.longest(history, test.workload().answers(), verdict.sentence())
+        if (focus.isEmpty() && ShrinkableCauses.hasOutage(verdict)) {
+            focus = UnservedRequestStreak.longest(history, test.workload().answers(), verdict.sentence())
                     .map(outage -> FailurePoint.on(outage.mark(faults)));
         }
         return focus.orElseGet(() -> FailurePoint.onEnd(history, faults));

@@ -14,7 +14,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import dev.faultline.harness.store.internal.TimingDecision;
 import dev.faultline.systems.leader.ProgramVersion;
 import dev.faultline.systems.simulated.SimulatedSystem;
@@ -150,7 +150,7 @@ public record ReplayRecord(
                 verdict.violations().stream()
                         .map(v -> new Violated(v.key(), v.culprit(), v.core()))
                         .toList(),
-                LoadRecord.read(run).decisions());
+                LoadWaitsRecord.read(run).decisions());
     }
 
     /**

@@ -7,7 +7,7 @@ import dev.faultline.node.sim.Drop;
 import dev.faultline.node.sim.Observer;
 import dev.faultline.node.sim.World;
 import dev.faultline.replay.internal.TraceFilter;
-import dev.faultline.systems.simulated.internal.OutputListener;
+import dev.faultline.systems.simulated.internal.StderrListener;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Records the events of a simulated world, and its messages and output within a window. It formats only those messages, so that
  * the rest of the run is as fast as without tracing.
  */
-final class Tracer implements Observer, OutputListener {
+final class Tracer implements Observer, StderrListener {
     /** The limit for each kind of entry, which keeps a stored trace within a few MB. */
     static final int ENTRIES_MAX = 20_000;
 

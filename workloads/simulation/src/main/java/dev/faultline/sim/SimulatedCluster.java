@@ -7,18 +7,18 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.InjectsFaults;
+import dev.faultline.harness.fault.internal.trap.TrapController;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.fault.internal.trap.TrapWatcher;
-import dev.faultline.harness.fault.internal.trap.Traps;
 import dev.faultline.harness.fault.internal.trigger.NodeControl;
 import dev.faultline.harness.metrics.TellsEvents;
 import dev.faultline.harness.metrics.TellsLoad;
 import dev.faultline.harness.net.Network;
-import dev.faultline.harness.run.internal.checks.ReportedChecks;
+import dev.faultline.harness.run.internal.checks.NodeCheckRecorder;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeMetric;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.harness.time.VirtualTime;
@@ -44,7 +44,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Nodes in a simulated world. Node number 1 is named n1, and so on. The clients have number 0. */
 public final class SimulatedCluster
-        implements Cluster, InjectsFaults, NodeControl, Traps.Source, TellsLoad, TellsEvents, ReportedChecks.Source {
+        implements Cluster,
+                InjectsFaults,
+                NodeControl,
+                TrapController.Source,
+                TellsLoad,
+                TellsEvents,
+                NodeCheckRecorder.Source {
     static final int CLIENTS = 0;
 
     /**
@@ -53,8 +59,8 @@ public final class SimulatedCluster
     private final VirtualTime time = new VirtualTime(Clock.system().wall().truncatedTo(ChronoUnit.SECONDS));
 
     private final World world;
-    private final NodeLogs logs;
-    private final ProgramChecks checks;
+    private final NodeLogCollector logs;
+    private final ProgramCheckEvaluator checks;
     final SimulatedLinks links;
     private final List<Node> nodes = new ArrayList<>();
     private final List<Node> spares = new ArrayList<>();
@@ -75,9 +81,9 @@ public final class SimulatedCluster
         Function<String, RandomGenerator> dice = Dice.source(seed.value());
         WorldOptions drawn = WorldOptions.drawn(dice.apply("options"));
         this.world = new World(agenda(), dice, latency == null ? drawn : drawn.withLatency(latency.toNanos()));
-        this.logs = new NodeLogs(time);
+        this.logs = new NodeLogCollector(time);
         world.listen(logs);
-        this.checks = new ProgramChecks(world);
+        this.checks = new ProgramCheckEvaluator(world);
         world.listen(checks);
         for (int i = 1; i <= count; i++) {
             nodes.add(node(i));
@@ -108,7 +114,7 @@ public final class SimulatedCluster
         return world;
     }
 
-    NodeLogs logs() {
+    NodeLogCollector logs() {
         return logs;
     }
 
@@ -203,16 +209,16 @@ public final class SimulatedCluster
 
     @Override
     public Injection inject(Fault fault, Field field) {
-        return SimulatedFaults.inject(fault, field, this);
+        return SimulatedFaultDispatcher.inject(fault, field, this);
     }
 
     @Override
     public List<String> restore(Field field) {
-        return SimulatedFaults.restore(field, this);
+        return SimulatedFaultDispatcher.restore(field, this);
     }
 
     @Override
-    public Traps traps(TrapWatcher.Owner owner, IntFunction<TrapEffect> effects) {
+    public TrapController traps(TrapWatcher.Owner owner, IntFunction<TrapEffect> effects) {
         return new SimulatedTraps(this, owner, effects);
     }
 
@@ -260,7 +266,7 @@ public final class SimulatedCluster
     }
 
     @Override
-    public List<CheckRecord> checks(long originNanos) {
+    public List<CheckResultRecord> checks(long originNanos) {
         return checks.records(originNanos);
     }
 

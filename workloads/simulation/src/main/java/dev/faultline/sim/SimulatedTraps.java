@@ -2,9 +2,9 @@ package dev.faultline.sim;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Trigger.FileCall;
+import dev.faultline.harness.fault.internal.trap.TrapController;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.fault.internal.trap.TrapWatcher;
-import dev.faultline.harness.fault.internal.trap.Traps;
 import dev.faultline.node.sim.SimulatedDisk;
 import dev.faultline.node.sim.World;
 import java.nio.file.FileSystems;
@@ -25,7 +25,7 @@ import java.util.regex.PatternSyntaxException;
  * <p>A program cannot be stopped in the middle of an event. Before a crash, the call and the rest of the event are therefore dated in
  * the future, where the crash cancels them. For the other effects the process is paused, which holds back all that it sends.
  */
-final class SimulatedTraps implements Traps {
+final class SimulatedTraps implements TrapController {
     /** The call before a crash goes on after this time, unless the fault has begun. */
     private static final long CLAIM_NANOS = Duration.ofSeconds(5).toNanos();
 

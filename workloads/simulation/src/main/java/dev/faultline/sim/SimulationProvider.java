@@ -12,7 +12,7 @@ import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.node.sim.Observer;
 import dev.faultline.node.sim.World;
-import dev.faultline.systems.simulated.internal.OutputListener;
+import dev.faultline.systems.simulated.internal.StderrListener;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -101,7 +101,7 @@ public final class SimulationProvider implements Provider, ProviderHooks.Source 
         if (watcher != null) {
             Observer observer = watcher.apply(cluster.world());
             cluster.world().listen(observer);
-            if (observer instanceof OutputListener listener) {
+            if (observer instanceof StderrListener listener) {
                 cluster.logs().followOutput(listener);
             }
         }

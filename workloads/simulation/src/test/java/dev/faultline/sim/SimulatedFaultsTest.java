@@ -120,7 +120,7 @@ class SimulatedFaultsTest {
     @MethodSource("shapesThatStay")
     void is_not_proved_where_it_is_taken_back_at_once(PlanEntry entry) {
         comeUp();
-        Evidence evidence = evidence(resolve(entry), () -> SimulatedFaults.restore(field, cluster));
+        Evidence evidence = evidence(resolve(entry), () -> SimulatedFaultDispatcher.restore(field, cluster));
         assertThat(evidence.proved()).as(evidence.toString()).isFalse();
     }
 

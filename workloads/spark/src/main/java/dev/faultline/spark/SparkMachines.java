@@ -50,7 +50,7 @@ final class SparkMachines implements Machines {
     }
 
     /** Starts the driver, and waits until it has found its master. */
-    static SparkMachines start(Submission submission, Path log) throws IOException {
+    static SparkMachines start(SparkSubmitCommand submission, Path log) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(inOwnSession(submission.prepare())).redirectError(log.toFile());
         submission.environment().forEach(builder.environment()::putIfAbsent);
         SparkMachines machines = new SparkMachines(builder.start(), log, submission.work());

@@ -2,7 +2,7 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +56,7 @@ class SparkSweepTest {
         List<String> words = new ArrayList<>(List.of(SWEEP.split(" ")));
         words.addAll(List.of("--verbose", "--results", results.toString()));
         words.addAll(List.of(more));
-        Logging.quiet();
+        FileLoggingSetup.quiet();
         PrintStream out = System.out;
         PrintStream err = System.err;
         ByteArrayOutputStream said = new ByteArrayOutputStream();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.architecture.Manual;
-import dev.faultline.clients.internal.OperationLine;
+import dev.faultline.clients.internal.OperationJsonCodec;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import java.io.IOException;
@@ -28,10 +28,10 @@ class DocumentedLinesTest {
             JsonNode asked = new ObjectMapper().readTree(lines.get(i));
             Invocation invocation = new Invocation(
                     0, 0, asked.get("process").asLong(), asked.get("f").asText(), value(asked.get("value")));
-            assertThat(OperationLine.of(invocation).strip()).isEqualTo(lines.get(i));
+            assertThat(OperationJsonCodec.of(invocation).strip()).isEqualTo(lines.get(i));
 
             Completion.Outcome told =
-                    OperationLine.completion(invocation, lines.get(i + 1)).outcome();
+                    OperationJsonCodec.completion(invocation, lines.get(i + 1)).outcome();
             assertThat(told.name().toLowerCase(java.util.Locale.ROOT))
                     .isEqualTo(new ObjectMapper()
                             .readTree(lines.get(i + 1))

@@ -18,7 +18,7 @@ class ProductImagesTest {
     @Test
     void every_system_has_a_dockerfile_that_stands_on_the_node_image() {
         assertThat(SystemImage.names()).contains("redis").allSatisfy(system -> {
-            SortedMap<String, byte[]> files = Resources.filesBelow("systems/" + system);
+            SortedMap<String, byte[]> files = ClasspathResources.filesBelow("systems/" + system);
             assertThat(files).containsKey("Dockerfile");
             assertThat(new String(files.getOrDefault("Dockerfile", new byte[0]), UTF_8))
                     .contains("ARG BASE\nFROM ${BASE}\n");

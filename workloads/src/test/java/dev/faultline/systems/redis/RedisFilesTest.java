@@ -17,7 +17,7 @@ class RedisFilesTest {
     private static List<String> server(Map<String, String> given) {
         try (Cluster cluster = new SimulationProvider().seeded(new Seed(1)).provide("files", 3, Ports.client(1))) {
             Options options = Options.resolve(new Redis().options(), given);
-            return RedisFiles.of(cluster.nodes().get(1), cluster, options)
+            return RedisConfigFiles.of(cluster.nodes().get(1), cluster, options)
                     .server()
                     .lines()
                     .toList();

@@ -15,7 +15,7 @@ import dev.faultline.harness.time.Seed;
 import dev.faultline.harness.time.VirtualScheduler;
 import dev.faultline.workloads.append.Append;
 import dev.faultline.workloads.counter.Counter;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import dev.faultline.workloads.register.Register;
 import dev.faultline.workloads.sessions.Sessions;
 import dev.faultline.workloads.txn.RwRegister;
@@ -68,7 +68,7 @@ class EveryReplicaTest {
                         keys)
                 .run(Generators.onClients(run));
 
-        used.removeIf(key -> UntouchedKeys.keyOf(List.of(key)) != null); // A run reads a sample of these.
+        used.removeIf(key -> WriteOnceKeys.keyOf(List.of(key)) != null); // A run reads a sample of these.
         assertThat(used).hasSizeGreaterThan(3);
         assertThat(read).allSatisfy(ofNode -> assertThat(ofNode).containsAll(used));
     }

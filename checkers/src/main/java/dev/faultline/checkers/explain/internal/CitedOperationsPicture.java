@@ -35,7 +35,7 @@ public final class CitedOperationsPicture {
         String caption = shown.size() < all.size() ? "The first operations involved" : "The operations involved";
         return new Picture(
                 "violation",
-                Pictures.headline(summary),
+                PictureSelector.headline(summary),
                 List.of(lanes.inOrder(caption)),
                 lanes.steps(),
                 List.of(),
@@ -47,7 +47,7 @@ public final class CitedOperationsPicture {
                 .sorted(Comparator.comparingLong(Citation::operation))
                 .toList()) {
             PictureOperation op = scene.get(one.operation());
-            lanes.step(PictureText.capital(op.text()) + ": " + one.role(), scene.origin(op), op.bar(one.wrong()));
+            lanes.step(PictureTextFormat.capital(op.text()) + ": " + one.role(), scene.origin(op), op.bar(one.wrong()));
         }
     }
 
@@ -76,7 +76,7 @@ public final class CitedOperationsPicture {
         byOperation.forEach((operation, same) -> {
             String roles = same.stream()
                     .limit(ROLES_MAX)
-                    .map(one -> PictureText.cut(one.role(), 160))
+                    .map(one -> PictureTextFormat.cut(one.role(), 160))
                     .distinct()
                     .collect(Collectors.joining("; "));
             merged.add(new Citation(

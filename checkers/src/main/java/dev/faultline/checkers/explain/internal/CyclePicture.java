@@ -1,6 +1,6 @@
 package dev.faultline.checkers.explain.internal;
 
-import static dev.faultline.checkers.explain.internal.PictureText.capital;
+import static dev.faultline.checkers.explain.internal.PictureTextFormat.capital;
 
 import dev.faultline.checkers.explain.internal.Picture.Step;
 import dev.faultline.checkers.explain.internal.TimelineMark.Look;
@@ -40,7 +40,7 @@ final class CyclePicture {
         boolean pair = cycle.length() == 2;
         String detail = (omitted == 0
                         ? ""
-                        : "The cycle returns to T1 through " + PictureText.count(omitted, "more edge") + ". ")
+                        : "The cycle returns to T1 through " + PictureTextFormat.count(omitted, "more edge") + ". ")
                 + "The history is not " + cycle.level()
                 + (cycle.meaning().isEmpty() ? "" : " (" + cycle.meaning() + ")") + ".";
         steps.add(new Step(

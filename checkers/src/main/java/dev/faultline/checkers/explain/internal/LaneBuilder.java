@@ -73,8 +73,8 @@ public final class LaneBuilder {
         for (ViolationContext.Fault fault :
                 proved.subList(Math.max(0, proved.size() - FAULT_STEPS_MAX), proved.size())) {
             String delay = fault.effectFrom() > fault.from() ? ", in effect by " + scene.at(fault.effectFrom()) : "";
-            String detail =
-                    PictureText.capital(scene.period(fault.from(), fault.to())) + delay + ". Its effect was proved.";
+            String detail = PictureTextFormat.capital(scene.period(fault.from(), fault.to())) + delay
+                    + ". Its effect was proved.";
             insert(
                     fault.action(),
                     detail,

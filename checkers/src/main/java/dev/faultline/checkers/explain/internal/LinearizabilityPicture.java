@@ -1,7 +1,7 @@
 package dev.faultline.checkers.explain.internal;
 
-import static dev.faultline.checkers.explain.internal.PictureText.capital;
-import static dev.faultline.checkers.explain.internal.PictureText.count;
+import static dev.faultline.checkers.explain.internal.PictureTextFormat.capital;
+import static dev.faultline.checkers.explain.internal.PictureTextFormat.count;
 
 import dev.faultline.checkers.explain.internal.Picture.Fold;
 import dev.faultline.checkers.explain.internal.TimelineMark.Look;
@@ -43,9 +43,9 @@ public final class LinearizabilityPicture {
     public LinearizabilityPicture(ViolationContext scene, @Nullable String key, long badOp) {
         this.scene = scene;
         this.badOp = scene.get(badOp);
-        subject = key == null ? "" : " for key " + PictureText.cut(key, 40);
+        subject = key == null ? "" : " for key " + PictureTextFormat.cut(key, 40);
         String result = this.badOp.value().get();
-        value = PictureText.cut(result, 40);
+        value = PictureTextFormat.cut(result, 40);
         earlier = scene.select(
                 op -> op.id() != badOp && op.id() < this.badOp.completion() && op.outcome() != Outcome.FAIL);
         readsRegister = isRead(this.badOp) && earlier.stream().allMatch(op -> valueAfter(op) != null);
@@ -85,7 +85,7 @@ public final class LinearizabilityPicture {
         Fold trust = Fold.of(
                 "Why this is not a false alarm",
                 Stream.concat(ruledOut(newer), assurances.stream()).toList());
-        String label = newer.isPresent() ? "stale read" : "impossible " + PictureText.cut(badOp.function(), 20);
+        String label = newer.isPresent() ? "stale read" : "impossible " + PictureTextFormat.cut(badOp.function(), 20);
         return new Picture(label, headline, List.of(steps, context), lanes.steps(), List.of(), List.of(trust));
     }
 
@@ -112,7 +112,7 @@ public final class LinearizabilityPicture {
             lanes.step("A write of " + value + " succeeded", scene.origin(writer), writer.bar(false));
             since = writer.from();
         }
-        String next = PictureText.cut(String.valueOf(valueAfter(newer)), 40);
+        String next = PictureTextFormat.cut(String.valueOf(valueAfter(newer)), 40);
         String gap = scene.duration(badOp.from() - newer.to());
         lanes.step(
                 isRead(newer) ? "A read returned the newer value " + next : "A write of " + next + " replaced " + value,
@@ -137,7 +137,7 @@ public final class LinearizabilityPicture {
             lanes.step(capital(op.text()), scene.origin(op), op.bar(false));
         }
         String reason =
-                deadEnd.isBlank() ? "" : " After the longest valid order: " + PictureText.cut(deadEnd, 200) + ".";
+                deadEnd.isBlank() ? "" : " After the longest valid order: " + PictureTextFormat.cut(deadEnd, 200) + ".";
         lanes.step(capital(badOp.text()) + " is impossible", scene.origin(badOp) + reason, badOp.bar(true));
         return "The history" + subject + " is not linearizable: no order explains " + badOp.text() + " by "
                 + badOp.who() + ".";

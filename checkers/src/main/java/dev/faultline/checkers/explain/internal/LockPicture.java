@@ -49,7 +49,7 @@ final class LockPicture {
         lanes.add(new TimelineMark(Look.HELD, row(first), first.to(), late.to(), "acts as the holder, " + oldToken));
         lanes.add(new TimelineMark(Look.HELD, row(second), second.to(), Math.max(second.to(), used.to()), newToken));
         lanes.add(new TimelineMark(Look.FORBIDDEN, "", second.to(), late.to(), oldToken + " is out of date"));
-        String lock = "lock " + PictureText.cut(overlap.lock(), 40);
+        String lock = "lock " + PictureTextFormat.cut(overlap.lock(), 40);
         String headline = "Two clients held " + lock + ": a " + late.function() + " by " + row(late)
                 + " succeeded after " + row(second) + " had got the lock.";
         return new Picture(

@@ -48,7 +48,7 @@ public final class PictureHtml {
                     picture.views(),
                     picture.steps().stream().map(Picture.Step::mark).toList());
             out.append("<div class=\"picture\" data-label=\"" + escaped(picture.label()) + "\"><figure>");
-            out.append("<script type=\"application/json\">" + Json.print(data) + "</script>");
+            out.append("<script type=\"application/json\">" + JsonPrinter.print(data) + "</script>");
             out.append(list("ul", "output", picture.output()));
             out.append("</figure><div class=\"account\"><h2>" + (i == 0 ? "What happened" : escaped(picture.headline()))
                     + "</h2>");
@@ -92,7 +92,7 @@ public final class PictureHtml {
     }
 
     private static String escaped(String text) {
-        return PictureText.cut(text, TEXT_MAX)
+        return PictureTextFormat.cut(text, TEXT_MAX)
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")

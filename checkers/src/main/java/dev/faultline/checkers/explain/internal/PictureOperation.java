@@ -64,7 +64,7 @@ public record PictureOperation(
     }
 
     String text() {
-        return PictureText.cut(call.get(), TEXT_MAX)
+        return PictureTextFormat.cut(call.get(), TEXT_MAX)
                 + (isOk() ? "" : outcome == Outcome.FAIL ? " (failed)" : " (outcome unknown)");
     }
 

@@ -30,7 +30,7 @@ final class ReplicaPicture {
         List<String> results = new ArrayList<>();
         for (List<TimelineMark> reads : byResult.values()) {
             TimelineMark first = reads.get(0);
-            results.add(PictureText.list(reads.stream()
+            results.add(PictureTextFormat.list(reads.stream()
                             .map(TimelineMark::row)
                             .distinct()
                             .sorted()
@@ -45,7 +45,7 @@ final class ReplicaPicture {
                 .min()
                 .orElse(0);
         lanes.faultSteps(scene.faultsDuring(since, Long.MAX_VALUE));
-        String subject = diverged.key().isEmpty() ? "" : " for key " + PictureText.cut(diverged.key(), 40);
+        String subject = diverged.key().isEmpty() ? "" : " for key " + PictureTextFormat.cut(diverged.key(), 40);
         String headline = "The replicas did not converge" + subject + ": " + results.get(0) + ", but "
                 + results.get(results.size() - 1) + ".";
         return new Picture(

@@ -43,7 +43,7 @@ public record TimelineMark(Look look, String row, long from, long to, String tex
     }
 
     public TimelineMark {
-        text = PictureText.cut(text, 120);
+        text = PictureTextFormat.cut(text, 120);
     }
 
     public TimelineMark(Look look, String row, long from, long to, String text) {

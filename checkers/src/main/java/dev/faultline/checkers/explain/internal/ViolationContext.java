@@ -127,12 +127,14 @@ public record ViolationContext(List<PictureOperation> operations, List<Node> nod
     }
 
     String duration(long length) {
-        return timed ? PictureText.duration(length).replace(' ', '\u00a0') : PictureText.count(length, "event");
+        return timed
+                ? PictureTextFormat.duration(length).replace(' ', '\u00a0')
+                : PictureTextFormat.count(length, "event");
     }
 
     /** Such as {@code Process 3 on n1, from 1.120 s to 1.200 s.} */
     String origin(PictureOperation op) {
-        return PictureText.capital(op.who()) + ", " + period(op.from(), op.to()) + ".";
+        return PictureTextFormat.capital(op.who()) + ", " + period(op.from(), op.to()) + ".";
     }
 
     /** An entry in a list of operations: the call, its origin, the faults that were active, and a remark. */
@@ -140,7 +142,7 @@ public record ViolationContext(List<PictureOperation> operations, List<Node> nod
         PictureOperation op = get(id);
         List<String> active =
                 faultsDuring(op.from(), op.to()).stream().map(Fault::label).toList();
-        String during = active.isEmpty() ? "" : " During " + PictureText.list(active) + ".";
+        String during = active.isEmpty() ? "" : " During " + PictureTextFormat.list(active) + ".";
         return new Line(op.text(), origin(op) + during + "\n" + remark, wrong, id);
     }
 }

@@ -4,9 +4,9 @@ import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
-import dev.faultline.checkers.txn.internal.TransferSubsets;
-import dev.faultline.checkers.txn.internal.TransferSubsets.Fit;
-import dev.faultline.checkers.txn.internal.TransferSubsets.Move;
+import dev.faultline.checkers.txn.internal.TransferSubsetSum;
+import dev.faultline.checkers.txn.internal.TransferSubsetSum.Fit;
+import dev.faultline.checkers.txn.internal.TransferSubsetSum.Move;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ record ConsistentCutSearch(RestorableWrites writes, List<Long> changes, long hor
         List<Long> rest = changes;
         int top = 0;
         for (; top < acknowledged.size() && acknowledged.get(top).invokedAt() <= horizon; top++) {
-            rest = TransferSubsets.without(rest, move(acknowledged.get(top)));
+            rest = TransferSubsetSum.without(rest, move(acknowledged.get(top)));
         }
         List<Open> open = new ArrayList<>();
         writes.all().stream()
@@ -64,7 +64,7 @@ record ConsistentCutSearch(RestorableWrites writes, List<Long> changes, long hor
             }
             if (cut > 0) {
                 Move undone = move(acknowledged.get(cut - 1));
-                rest = TransferSubsets.without(rest, new Move(undone.to(), undone.from(), undone.amount()));
+                rest = TransferSubsetSum.without(rest, new Move(undone.to(), undone.from(), undone.amount()));
             }
         }
         return found;
@@ -72,7 +72,7 @@ record ConsistentCutSearch(RestorableWrites writes, List<Long> changes, long hor
 
     private Fit fit(List<Open> open, List<Long> rest) {
         List<Move> moves = open.stream().map(Open::move).toList();
-        return new TransferSubsets(changes.size(), moves, STEPS_PER_CUT).fit(rest, STEPS_PER_CUT);
+        return new TransferSubsetSum(changes.size(), moves, STEPS_PER_CUT).fit(rest, STEPS_PER_CUT);
     }
 
     private Open open(Operation transfer) {

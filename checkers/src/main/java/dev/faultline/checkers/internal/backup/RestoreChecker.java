@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Later writes may be missing. They may also be present, as after the replay of an archived log.
  */
-public abstract sealed class RestoreChecker permits RestoredSet, RestoredBank {
+public abstract sealed class RestoreChecker permits RestoredSetCheck, RestoredBankCheck {
     private final String write;
 
     /** @param write the function that changes the state */
@@ -22,12 +22,12 @@ public abstract sealed class RestoreChecker permits RestoredSet, RestoredBank {
 
     /** Returns a checker for {@code add} of unique integers, and a {@code read} of all of them. */
     public static RestoreChecker ofSet() {
-        return new RestoredSet(true);
+        return new RestoredSetCheck(true);
     }
 
     /** As {@link #ofSet}, for a system whose reads must not return an element twice. */
     public static RestoreChecker ofSetWithoutDuplicates() {
-        return new RestoredSet(false);
+        return new RestoredSetCheck(false);
     }
 
     /**
@@ -35,7 +35,7 @@ public abstract sealed class RestoreChecker permits RestoredSet, RestoredBank {
      * a {@code read} of all balances.
      */
     public static RestoreChecker ofBank(int accounts, long balance) {
-        return new RestoredBank(accounts, balance);
+        return new RestoredBankCheck(accounts, balance);
     }
 
     /** Whether this result of a read shows no trace of any write. */

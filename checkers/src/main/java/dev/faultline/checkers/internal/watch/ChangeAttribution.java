@@ -24,14 +24,14 @@ final class ChangeAttribution {
     private record Put(Object key, Object value) {}
 
     /** A write, and a change that shows its revision. */
-    record Placed(Write write, Change shownBy) {}
+    record Placed(RequestedWrite write, KeyChange shownBy) {}
 
     private final ChangeLog log = new ChangeLog();
     private final List<Violation> violations;
-    private final Map<Put, Write> byPut = new HashMap<>();
+    private final Map<Put, RequestedWrite> byPut = new HashMap<>();
     private final Map<Long, Placed> byRevision = new HashMap<>();
     private final Map<Integer, Placed> byInvocation = new HashMap<>();
-    private final Map<Object, List<Write>> unknownDeletes = new HashMap<>();
+    private final Map<Object, List<RequestedWrite>> unknownDeletes = new HashMap<>();
 
     /** By key, the revisions of writes with an unknown outcome that deleted the key if it existed. */
     private final Map<Object, TreeSet<Long>> placedDeletes = new HashMap<>();
@@ -39,7 +39,7 @@ final class ChangeAttribution {
     private long lastAcknowledged;
 
     /** @param observed the changes that reads and watches returned */
-    ChangeAttribution(List<Write> writes, List<Change> observed, List<Violation> violations) {
+    ChangeAttribution(List<RequestedWrite> writes, List<KeyChange> observed, List<Violation> violations) {
         this.violations = violations;
         writes.forEach(this::index);
         writes.stream().filter(write -> write.operation().isOk()).forEach(this::acknowledge);
@@ -59,23 +59,23 @@ final class ChangeAttribution {
     }
 
     @Nullable
-    Placed placeOf(Write write) {
+    Placed placeOf(RequestedWrite write) {
         return byInvocation.get(write.operation().invokedRank());
     }
 
     /** Whether a delete that no client observed may have removed the put by the revision that the observer saw. */
-    boolean mayBeGone(Change put, long revision, Operation observer) {
+    boolean mayBeGone(KeyChange put, long revision, Operation observer) {
         Long deletion = placedDeletes.getOrDefault(put.key(), new TreeSet<>()).higher(put.revision());
         return (deletion != null && deletion <= revision) || mayBeDeleted(put.key(), observer);
     }
 
     /** Whether a write of unknown outcome and unknown revision may have deleted the key. */
     private boolean mayBeDeleted(Object key, Operation observer) {
-        List<Write> candidates = unknownDeletes.getOrDefault(key, List.of());
+        List<RequestedWrite> candidates = unknownDeletes.getOrDefault(key, List.of());
         return !candidates.isEmpty() && candidates.get(0).canBeSeenBy(observer);
     }
 
-    private void index(Write write) {
+    private void index(RequestedWrite write) {
         Operation operation = write.operation();
         if (operation.outcome() == Outcome.FAIL) {
             return;
@@ -90,30 +90,30 @@ final class ChangeAttribution {
         });
     }
 
-    private void acknowledge(Write write) {
+    private void acknowledge(RequestedWrite write) {
         WatchValueParser fields = new WatchValueParser(write.operation());
         long revision = fields.revision(fields.get("revision"));
-        Map<Object, @Nullable Object> changed = Write.pairs(fields, fields.get("changes"));
+        Map<Object, @Nullable Object> changed = RequestedWrite.pairs(fields, fields.get("changes"));
         Map<Object, @Nullable Object> expected = new HashMap<>(write.requested());
         expected.keySet().removeIf(key -> write.deletes(key) && !changed.containsKey(key));
         if (!expected.equals(changed)) {
             throw fields.expected("the requested changes, except for deletes of absent keys", fields.get("changes"));
         }
         lastAcknowledged = Math.max(lastAcknowledged, revision);
-        List<Change> changes = new ArrayList<>();
-        changed.forEach((key, value) -> changes.add(new Change(revision, key, value, write.operation())));
+        List<KeyChange> changes = new ArrayList<>();
+        changed.forEach((key, value) -> changes.add(new KeyChange(revision, key, value, write.operation())));
         if (!changes.isEmpty() && place(write, changes.get(0))) {
             changes.forEach(log::add);
         }
     }
 
-    private void observe(Change seen) {
+    private void observe(KeyChange seen) {
         Object value = seen.value();
         if (value != null) {
             observePut(seen, byPut.get(new Put(seen.key(), value)));
             return;
         }
-        List<Change> known = log.at(seen.revision(), seen.key());
+        List<KeyChange> known = log.at(seen.revision(), seen.key());
         if (known.isEmpty()) {
             observeDelete(seen);
         } else if (known.get(0).value() != null) {
@@ -121,7 +121,7 @@ final class ChangeAttribution {
         }
     }
 
-    private void observePut(Change seen, @Nullable Write write) {
+    private void observePut(KeyChange seen, @Nullable RequestedWrite write) {
         if (write == null || !write.canBeSeenBy(seen.source())) {
             unwritten(seen);
             return;
@@ -130,7 +130,7 @@ final class ChangeAttribution {
         if (placed == null && place(write, seen)) {
             write.requested().forEach((key, value) -> {
                 if (value != null) {
-                    log.add(new Change(seen.revision(), key, value, seen.source()));
+                    log.add(new KeyChange(seen.revision(), key, value, seen.source()));
                 } else {
                     placedDeletes.computeIfAbsent(key, none -> new TreeSet<>()).add(seen.revision());
                 }
@@ -141,7 +141,7 @@ final class ChangeAttribution {
         }
     }
 
-    private void observeDelete(Change seen) {
+    private void observeDelete(KeyChange seen) {
         Placed placed = byRevision.get(seen.revision());
         if (placed != null && (placed.write.operation().isOk() || !placed.write.deletes(seen.key()))) {
             conflict(seen, placed.shownBy);
@@ -152,7 +152,7 @@ final class ChangeAttribution {
         }
     }
 
-    private boolean place(Write write, Change shownBy) {
+    private boolean place(RequestedWrite write, KeyChange shownBy) {
         Placed placed = new Placed(write, shownBy);
         Placed other = byRevision.putIfAbsent(shownBy.revision(), placed);
         if (other != null) {
@@ -163,12 +163,12 @@ final class ChangeAttribution {
         return true;
     }
 
-    private void conflict(Change seen, Change other) {
+    private void conflict(KeyChange seen, KeyChange other) {
         String what = seen.sighting() + ", but that revision belongs to another write";
         violations.add(Violation.of(ONE_WRITE, seen.source(), what, other));
     }
 
-    private void unwritten(Change seen) {
+    private void unwritten(KeyChange seen) {
         String what = seen.sighting() + ", but no client's write explains that change";
         violations.add(Violation.of(WRITTEN, seen.source(), what));
     }

@@ -15,30 +15,30 @@ import org.jspecify.annotations.Nullable;
  * another key, or to a write that no client observed. In all methods, a null key means all keys, and a {@link Prefix} the keys that it matches.
  */
 final class ChangeLog {
-    private final NavigableMap<Long, List<Change>> all = new TreeMap<>();
-    private final Map<Object, NavigableMap<Long, List<Change>>> byKey = new HashMap<>();
+    private final NavigableMap<Long, List<KeyChange>> all = new TreeMap<>();
+    private final Map<Object, NavigableMap<Long, List<KeyChange>>> byKey = new HashMap<>();
 
     /** By key, the sorted revisions for {@link #count}. A view of a tree would take linear time to count them. */
     private final Map<@Nullable Object, long[]> revisions = new HashMap<>();
 
-    private final Map<Prefix, NavigableMap<Long, List<Change>>> byPrefix = new HashMap<>();
+    private final Map<Prefix, NavigableMap<Long, List<KeyChange>>> byPrefix = new HashMap<>();
 
-    void add(Change change) {
+    void add(KeyChange change) {
         byPrefix.clear();
         revisions.clear();
         all.computeIfAbsent(change.revision(), revision -> new ArrayList<>(1)).add(change);
         byKey.computeIfAbsent(change.key(), key -> new TreeMap<>()).put(change.revision(), List.of(change));
     }
 
-    private NavigableMap<Long, List<Change>> of(@Nullable Object key) {
+    private NavigableMap<Long, List<KeyChange>> of(@Nullable Object key) {
         if (key instanceof Prefix prefix) {
             return byPrefix.computeIfAbsent(prefix, this::matching);
         }
         return key == null ? all : byKey.getOrDefault(key, Collections.emptyNavigableMap());
     }
 
-    private NavigableMap<Long, List<Change>> matching(Prefix prefix) {
-        NavigableMap<Long, List<Change>> matching = new TreeMap<>();
+    private NavigableMap<Long, List<KeyChange>> matching(Prefix prefix) {
+        NavigableMap<Long, List<KeyChange>> matching = new TreeMap<>();
         byKey.forEach((key, changes) -> {
             if (prefix.matches(key)) {
                 changes.forEach((revision, change) -> matching.computeIfAbsent(revision, none -> new ArrayList<>(1))
@@ -48,21 +48,21 @@ final class ChangeLog {
         return matching;
     }
 
-    List<Change> at(long revision, @Nullable Object key) {
+    List<KeyChange> at(long revision, @Nullable Object key) {
         return of(key).getOrDefault(revision, List.of());
     }
 
     /** The first change at or after the revision. */
     @Nullable
-    Change first(long revision, @Nullable Object key) {
-        Map.Entry<Long, List<Change>> entry = of(key).ceilingEntry(revision);
+    KeyChange first(long revision, @Nullable Object key) {
+        Map.Entry<Long, List<KeyChange>> entry = of(key).ceilingEntry(revision);
         return entry == null ? null : entry.getValue().get(0);
     }
 
     /** The last change at or before the revision. */
     @Nullable
-    Change last(long revision, Object key) {
-        Map.Entry<Long, List<Change>> entry = of(key).floorEntry(revision);
+    KeyChange last(long revision, Object key) {
+        Map.Entry<Long, List<KeyChange>> entry = of(key).floorEntry(revision);
         return entry == null ? null : entry.getValue().get(0);
     }
 

@@ -1,7 +1,7 @@
 package dev.faultline.checkers.internal.watch;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.watch.Watch.Response;
+import dev.faultline.checkers.internal.watch.RecordedWatch.Response;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class DeliveryCheck {
     private static final long NONE = -1;
 
-    private final Watch watch;
+    private final RecordedWatch watch;
     private final ChangeLog log;
     private final Set<Long> compactions;
 
@@ -27,7 +27,7 @@ final class DeliveryCheck {
     private final Set<Object> keys = new HashSet<>();
 
     /** @param compactions the revisions to which the store is known to have been compacted, for explanations */
-    DeliveryCheck(Watch watch, ChangeLog log, Set<Long> compactions) {
+    DeliveryCheck(RecordedWatch watch, ChangeLog log, Set<Long> compactions) {
         this.watch = watch;
         this.log = log;
         this.compactions = compactions;
@@ -49,12 +49,12 @@ final class DeliveryCheck {
     }
 
     /** After {@link #check}: the first change that the client was still waiting for when the history ended. */
-    Optional<Change> undelivered() {
+    Optional<KeyChange> undelivered() {
         return watch.abandoned || canceled ? Optional.empty() : Optional.ofNullable(log.first(next, watch.key));
     }
 
-    private @Nullable Violation events(List<Change> events, Operation poll) {
-        for (Change event : events) {
+    private @Nullable Violation events(List<KeyChange> events, Operation poll) {
+        for (KeyChange event : events) {
             Violation violation = misplaced(event);
             if (violation == null && event.revision() > lastEvent) {
                 violation = advanceTo(event);
@@ -67,7 +67,7 @@ final class DeliveryCheck {
         return incomplete(poll);
     }
 
-    private @Nullable Violation misplaced(Change event) {
+    private @Nullable Violation misplaced(KeyChange event) {
         Operation poll = event.source();
         if (!watch.covers(event.key())) {
             return violation("only watched keys", poll, "delivered " + event.words());
@@ -90,12 +90,12 @@ final class DeliveryCheck {
         return null;
     }
 
-    private @Nullable Violation advanceTo(Change event) {
+    private @Nullable Violation advanceTo(KeyChange event) {
         Violation incomplete = incomplete(event.source());
         if (incomplete != null) {
             return incomplete;
         }
-        Change missing = log.first(next, watch.key);
+        KeyChange missing = log.first(next, watch.key);
         if (missing != null && missing.revision() < event.revision()) {
             boolean atStart = lastEvent == NONE && lastProgress == NONE;
             String what = (lastEvent == NONE ? "began with" : "went from revision " + lastEvent + " to") + " revision "
@@ -110,7 +110,7 @@ final class DeliveryCheck {
 
     /** A response must hold all events of each revision that it has an event of. */
     private @Nullable Violation incomplete(Operation poll) {
-        for (Change change : log.at(lastEvent, watch.key)) {
+        for (KeyChange change : log.at(lastEvent, watch.key)) {
             if (!keys.contains(change.key())) {
                 String what = "delivered a part of revision " + lastEvent + " without " + gap(change, lastEvent);
                 return violation("atomic", poll, what, change);
@@ -125,7 +125,7 @@ final class DeliveryCheck {
         if (revision < reached) {
             return violation("bookmarkable", poll, what + " after it had reached revision " + reached);
         }
-        Change missing = log.first(next, watch.key);
+        KeyChange missing = log.first(next, watch.key);
         if (missing != null && missing.revision() <= revision) {
             return violation(
                     "bookmarkable", poll, what + " without having delivered " + gap(missing, revision), missing);
@@ -143,14 +143,14 @@ final class DeliveryCheck {
                 : null;
     }
 
-    private String gap(Change first, long last) {
+    private String gap(KeyChange first, long last) {
         int later = log.count(last, watch.key) - log.count(first.revision(), watch.key);
         return first.words()
                 + (compactions.contains(first.revision()) ? " (the store was compacted to that revision)" : "")
                 + (later == 0 ? "" : " and the changes of " + later + " later revision" + (later == 1 ? "" : "s"));
     }
 
-    private Violation violation(String guarantee, Operation poll, String what, Change... against) {
+    private Violation violation(String guarantee, Operation poll, String what, KeyChange... against) {
         return Violation.of(guarantee, poll, watch + " " + what, against);
     }
 }

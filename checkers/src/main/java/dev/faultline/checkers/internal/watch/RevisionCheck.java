@@ -33,11 +33,11 @@ final class RevisionCheck {
     }
 
     /** The keys that a read returned, each as the put that last changed it. */
-    static List<Change> keysOf(Operation read) {
+    static List<KeyChange> keysOf(Operation read) {
         WatchValueParser fields = new WatchValueParser(read);
-        List<Change> keys = new ArrayList<>();
+        List<KeyChange> keys = new ArrayList<>();
         for (Object each : fields.list(fields.get("keys"))) {
-            Change put = fields.change(each);
+            KeyChange put = fields.change(each);
             if (put.value() == null) {
                 throw fields.expected("a key with a value", each);
             }
@@ -46,13 +46,13 @@ final class RevisionCheck {
         return keys;
     }
 
-    void checkWrite(Write write) {
+    void checkWrite(RequestedWrite write) {
         Operation operation = write.operation();
         ChangeAttribution.Placed placed = attribution.placeOf(write);
         if (operation.isOk()) {
             WatchValueParser fields = new WatchValueParser(operation);
             long revision = fields.revision(fields.get("revision"));
-            Map<Object, @Nullable Object> changed = Write.pairs(fields, fields.get("changes"));
+            Map<Object, @Nullable Object> changed = RequestedWrite.pairs(fields, fields.get("changes"));
             stamps.add(new Stamp(operation, revision, !changed.isEmpty(), operation));
             write.requested().keySet().stream()
                     .filter(key -> !changed.containsKey(key))
@@ -70,15 +70,15 @@ final class RevisionCheck {
         WatchValueParser fields = new WatchValueParser(read);
         long revision = fields.revision(fields.get("revision"));
         stamps.add(new Stamp(read, revision, false, read));
-        Map<Object, Change> found = new HashMap<>();
+        Map<Object, KeyChange> found = new HashMap<>();
         keysOf(read).forEach(put -> found.put(put.key(), put));
         for (Object key : attribution.log().keys()) {
             checkKey(read, revision, key, found.get(key));
         }
     }
 
-    private void checkKey(Operation observer, long revision, Object key, @Nullable Change found) {
-        Change last = attribution.log().last(revision, key);
+    private void checkKey(Operation observer, long revision, Object key, @Nullable KeyChange found) {
+        KeyChange last = attribution.log().last(revision, key);
         boolean correct = found != null
                 ? last != null && last.revision() == found.revision()
                 : last == null || last.value() == null || attribution.mayBeGone(last, revision, observer);
@@ -97,7 +97,7 @@ final class RevisionCheck {
      *
      * @param events a watch may lag, so an event only sets a lower bound for the operations that begin after it
      */
-    void checkRealTime(List<Change> events) {
+    void checkRealTime(List<KeyChange> events) {
         List<Stamp> returned = new ArrayList<>(stamps);
         events.forEach(event -> returned.add(new Stamp(event.source(), event.revision(), false, event.source())));
         returned.sort(Comparator.comparingInt(stamp -> stamp.shownBy.completedRank()));

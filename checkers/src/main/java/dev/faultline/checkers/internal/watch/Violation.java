@@ -20,9 +20,9 @@ import java.util.Map;
  */
 record Violation(String guarantee, Operation culprit, String what, List<Cited> evidence) {
 
-    static Violation of(String guarantee, Operation culprit, String what, Change... against) {
+    static Violation of(String guarantee, Operation culprit, String what, KeyChange... against) {
         List<Cited> evidence = new ArrayList<>();
-        for (Change change : against) {
+        for (KeyChange change : against) {
             evidence.add(Cited.context(change.source(), change.evidence()));
         }
         return new Violation(guarantee, culprit, what, evidence);

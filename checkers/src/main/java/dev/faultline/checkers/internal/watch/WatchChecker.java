@@ -59,20 +59,20 @@ public final class WatchChecker implements FindingChecker {
     }
 
     private static Verdict check(List<Operation> operations, List<Violation> violations) {
-        List<Write> writes = new ArrayList<>();
+        List<RequestedWrite> writes = new ArrayList<>();
         List<Operation> reads = new ArrayList<>();
         for (Operation operation : operations) {
             if (!FUNCTIONS.contains(operation.function())) {
                 throw new WatchValueParser(operation)
                         .expected("write, read, watch, poll or compact", operation.function());
             } else if (operation.function().equals("write")) {
-                writes.add(Write.of(operation));
+                writes.add(RequestedWrite.of(operation));
             } else if (operation.function().equals("read") && operation.isOk()) {
                 reads.add(operation);
             }
         }
-        List<Watch> watches = Watch.allOf(operations);
-        List<Change> events = watches.stream().flatMap(Watch::events).toList();
+        List<RecordedWatch> watches = RecordedWatch.allOf(operations);
+        List<KeyChange> events = watches.stream().flatMap(RecordedWatch::events).toList();
 
         ChangeAttribution attribution = new ChangeAttribution(writes, observed(reads, watches), violations);
         RevisionCheck revisions = new RevisionCheck(attribution, violations);
@@ -92,22 +92,23 @@ public final class WatchChecker implements FindingChecker {
     }
 
     /** The changes that the watches delivered, and then those that the reads among the operations returned. */
-    static List<Change> observed(List<Operation> operations, List<Watch> watches) {
-        Stream<Change> read = operations.stream()
+    static List<KeyChange> observed(List<Operation> operations, List<RecordedWatch> watches) {
+        Stream<KeyChange> read = operations.stream()
                 .filter(operation -> operation.isOk() && operation.function().equals("read"))
                 .flatMap(operation -> RevisionCheck.keysOf(operation).stream());
-        return Stream.concat(watches.stream().flatMap(Watch::events), read).toList();
+        return Stream.concat(watches.stream().flatMap(RecordedWatch::events), read)
+                .toList();
     }
 
     /** Adds the violations of the watches, and returns a sentence for each watch that lacks its last events. */
     private static List<String> checkDeliveries(
-            List<Watch> watches, ChangeAttribution attribution, List<Violation> violations) {
+            List<RecordedWatch> watches, ChangeAttribution attribution, List<Violation> violations) {
         Set<Long> compactions = new HashSet<>();
         watches.forEach(watch -> watch.responses.stream()
-                .filter(response -> response.kind() == Watch.Kind.COMPACTED)
+                .filter(response -> response.kind() == RecordedWatch.Kind.COMPACTED)
                 .forEach(response -> compactions.add(response.revision())));
         List<String> behind = new ArrayList<>();
-        for (Watch watch : watches) {
+        for (RecordedWatch watch : watches) {
             DeliveryCheck delivery = new DeliveryCheck(watch, attribution.log(), compactions);
             delivery.check().ifPresent(violations::add);
             // A write with an unknown outcome may take effect after the clients have stopped polling.

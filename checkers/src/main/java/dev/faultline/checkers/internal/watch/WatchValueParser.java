@@ -65,9 +65,9 @@ record WatchValueParser(Operation operation) {
     }
 
     /** A change in the form {@code [revision key value]}. */
-    Change change(@Nullable Object part) {
+    KeyChange change(@Nullable Object part) {
         List<?> triple = tuple(part, 3);
-        return new Change(revision(triple.get(0)), key(triple.get(1)), triple.get(2), operation);
+        return new KeyChange(revision(triple.get(0)), key(triple.get(1)), triple.get(2), operation);
     }
 
     MalformedOperation expected(String what, @Nullable Object found) {

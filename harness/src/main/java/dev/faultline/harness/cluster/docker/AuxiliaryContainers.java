@@ -11,8 +11,8 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.cluster.internal.GuestLog;
-import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.cluster.internal.ContainerLogReader;
+import dev.faultline.harness.internal.LogLineClassifier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,7 +70,7 @@ final class AuxiliaryContainers {
             CreatedContainer container = make(neighbour, cluster, ports);
             created.put(neighbour.name(), container);
             client.startContainerCmd(container.id()).exec();
-            ContainerCommand.postStart(client, container.id(), neighbour.name(), neighbour.postStart());
+            ContainerExec.postStart(client, container.id(), neighbour.name(), neighbour.postStart());
         } catch (DockerException e) {
             throw new ProviderException(neighbour.name() + " does not start: " + DockerErrorText.of(e), e);
         }
@@ -138,17 +138,19 @@ final class AuxiliaryContainers {
     }
 
     void copyLog(String name, int lines, OutputStream to) throws IOException {
-        GuestLog.copy(client, started(name).id(), lines, to);
+        ContainerLogReader.copy(client, started(name).id(), lines, to);
     }
 
     List<String> lastLines(Neighbour neighbour) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         try {
-            copyLog(neighbour.name(), LogText.LINES_SEARCHED, output);
+            copyLog(neighbour.name(), LogLineClassifier.LINES_SEARCHED, output);
         } catch (DockerException | IOException e) {
             return List.of("its log cannot be read: " + e.getMessage());
         }
-        return LogText.summary(output.toString(StandardCharsets.UTF_8).lines().toList(), Excerpts.LOG_LINES).stream()
+        return LogLineClassifier.summary(
+                        output.toString(StandardCharsets.UTF_8).lines().toList(), Excerpts.LOG_LINES)
+                .stream()
                 .map(String::strip)
                 .toList();
     }

@@ -104,8 +104,8 @@ final class ClusterContainers {
         }
     }
 
-    ContainerResources resources(GuestContainers guests) {
-        return new ContainerResources(client, Clock.system(), this::nameOf, guests::on);
+    CgroupLimitSetter resources(GuestContainers guests) {
+        return new CgroupLimitSetter(client, Clock.system(), this::nameOf, guests::on);
     }
 
     /** The name of the node's container. */
@@ -187,7 +187,8 @@ final class ClusterContainers {
     }
 
     GuestContainers guests(Clock clock) {
-        GuestTools tools = new GuestTools(client, images.node(), command -> make(prefix + "-tools", command));
+        GuestToolInstaller tools =
+                new GuestToolInstaller(client, images.node(), command -> make(prefix + "-tools", command));
         return new GuestContainers(client, clock, tools, guestImages, this::nameOf, this::make);
     }
 
@@ -200,7 +201,7 @@ final class ClusterContainers {
     }
 
     Shell.Result exec(String container, Duration timeout, List<String> command) {
-        return ContainerCommand.run(client, container, timeout, command);
+        return ContainerExec.run(client, container, timeout, command);
     }
 
     /** Returns Docker's name for a volume of this cluster, and creates the volume if necessary. */

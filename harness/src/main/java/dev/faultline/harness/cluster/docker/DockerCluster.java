@@ -10,14 +10,14 @@ import dev.faultline.harness.cluster.Resources;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.internal.AddsNumberedSpares;
+import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
 import dev.faultline.harness.cluster.internal.HasContainerData;
 import dev.faultline.harness.cluster.internal.HasPidNamespaces;
-import dev.faultline.harness.cluster.internal.HasRestartPolicies;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
 import dev.faultline.harness.cluster.ssh.SshShell;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.net.Network;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -39,10 +39,10 @@ import java.util.stream.IntStream;
 
 /** A cluster of containers. Node containers are never stopped or restarted, as they would lose their firewall rules. */
 final class DockerCluster
-        implements Cluster, Guests, AddsNumberedSpares, HasRestartPolicies, HasContainerData, HasPidNamespaces {
+        implements Cluster, Guests, AddsNumberedSpares, DeclaresRestartPolicies, HasContainerData, HasPidNamespaces {
     private static final int SSH_PORT = 22;
     /** A node is up in a fraction of a second; on a machine under load it may take longer. */
-    private static final Duration BOOT_TIMEOUT = Timeouts.seconds(30);
+    private static final Duration BOOT_TIMEOUT = TimeoutScaling.seconds(30);
 
     private final ClusterContainers containers;
     private final Ports ports;

@@ -163,7 +163,7 @@ public final class DockerProvider implements Provider {
             throw new IllegalArgumentException("nodes must be at least 1, not " + nodes);
         }
         requireImages(Engine.client());
-        return ClusterRetries.of(System.getenv()).make(() -> make(owner, run, nodes, ports), System.err::println);
+        return ClusterCreationRetry.of(System.getenv()).make(() -> make(owner, run, nodes, ports), System.err::println);
     }
 
     private Cluster make(OwnerLabel owner, String run, int nodes, Ports ports) {

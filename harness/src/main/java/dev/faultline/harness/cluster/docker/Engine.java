@@ -3,7 +3,7 @@ package dev.faultline.harness.cluster.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.internal.TestcontainersVersion;
+import dev.faultline.harness.internal.TestcontainersVersionHint;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -81,7 +81,7 @@ final class Engine {
         } catch (DockerException | IllegalStateException e) {
             throw noEngine(candidates, e);
         } catch (NoClassDefFoundError | IncompatibleClassChangeError e) {
-            throw new ProviderException(TestcontainersVersion.mismatch(String.valueOf(e.getMessage())), e);
+            throw new ProviderException(TestcontainersVersionHint.mismatch(String.valueOf(e.getMessage())), e);
         }
     }
 

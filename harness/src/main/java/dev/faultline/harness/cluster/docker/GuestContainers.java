@@ -12,9 +12,9 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.internal.ContainerLogReader;
 import dev.faultline.harness.cluster.internal.FollowedLog;
-import dev.faultline.harness.cluster.internal.GuestLog;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -37,13 +37,13 @@ import java.util.stream.Stream;
 
 /** Manages the application containers (guests) of a cluster. Each joins the network of its node's container. */
 final class GuestContainers {
-    private static final Duration EXIT_TIMEOUT = Timeouts.seconds(10);
+    private static final Duration EXIT_TIMEOUT = TimeoutScaling.seconds(10);
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(10);
 
     private final DockerClient client;
     private final Clock clock;
-    private final GuestTools tools;
+    private final GuestToolInstaller tools;
     private final GuestImages images;
 
     /** The name of a node's container. */
@@ -72,7 +72,7 @@ final class GuestContainers {
             String id,
             String helper,
             Optional<String> data,
-            Optional<GuestDisk> disk,
+            Optional<GuestDiskMounter> disk,
             AtomicBoolean filled,
             AtomicBoolean started,
             Optional<GuestCheck> check,
@@ -83,7 +83,7 @@ final class GuestContainers {
     GuestContainers(
             DockerClient client,
             Clock clock,
-            GuestTools tools,
+            GuestToolInstaller tools,
             GuestImages images,
             UnaryOperator<String> containerOf,
             BiFunction<String, CreateContainerCmd, String> factory) {
@@ -114,10 +114,10 @@ final class GuestContainers {
             }
             container.disk().ifPresent(disk -> put(disk, node, container));
             if (!container.started().getAndSet(true)) {
-                ContainerCommand.postStart(client, container.id(), node.toString(), guest.postStart());
+                ContainerExec.postStart(client, container.id(), node.toString(), guest.postStart());
             } else if (container.policy().isEmpty() && !guest.postStart().isEmpty()) {
                 // Only Compose would start such a container again, and it runs the hooks. A restart policy does not.
-                ContainerCommand.postRestart(client, container.id(), node.toString(), guest.postStart());
+                ContainerExec.postRestart(client, container.id(), node.toString(), guest.postStart());
             }
         } catch (DockerException e) {
             throw new ProviderException(guest.image() + " does not start on " + node + ": " + DockerErrorText.of(e), e);
@@ -250,7 +250,7 @@ final class GuestContainers {
     void copyLog(Node node, int lines, OutputStream to) throws IOException {
         Optional<String> container = on(node.name());
         if (container.isPresent()) {
-            GuestLog.copy(client, container.get(), lines, to);
+            ContainerLogReader.copy(client, container.get(), lines, to);
         }
     }
 
@@ -284,9 +284,10 @@ final class GuestContainers {
         };
     }
 
-    private void put(GuestDisk disk, Node node, CreatedContainer container) {
-        Await.until(clock, EXIT_TIMEOUT, POLL, () -> GuestDisk.gate(node).isPresent() || !isRunning(container.id()));
-        String gate = GuestDisk.gate(node)
+    private void put(GuestDiskMounter disk, Node node, CreatedContainer container) {
+        Await.until(
+                clock, EXIT_TIMEOUT, POLL, () -> GuestDiskMounter.gate(node).isPresent() || !isRunning(container.id()));
+        String gate = GuestDiskMounter.gate(node)
                 .orElseThrow(() -> new ProviderException(
                         "the application container on " + node + " does not wait for its disk", null));
         if (!container.filled().get()) {
@@ -307,16 +308,16 @@ final class GuestContainers {
         // Use the ID, because the name may move to another image and all nodes must run the same one.
         CreateContainerCmd command = client.createContainerCmd(Objects.requireNonNull(image.getId()));
         guest.configure(command, node, cluster);
-        ImageConflicts.refuse(guest.image(), shipped, command);
-        Optional<GuestDisk> disk = GuestDisk.under(terms.data(), node);
+        ReservedPortAndUserCheck.refuse(guest.image(), shipped, command);
+        Optional<GuestDiskMounter> disk = GuestDiskMounter.under(terms.data(), node);
         disk.ifPresent(any -> any.putBefore(command, shipped));
         Duration checkInterval = GuestCheck.minInterval(command, shipped);
         Optional<GuestCheck> check = GuestCheck.takenFrom(command, shipped);
         String host = "container:" + containerOf.apply(node.name());
         HostConfig config = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
         tools.bringTo(config);
-        GuestLog.bound(config);
-        ContainerResources.keepChangeable(config);
+        ContainerLogReader.bound(config);
+        CgroupLimitSetter.keepChangeable(config);
         // Docker would undo every kill, so the harness applies the restart policy itself.
         Optional<RestartPolicy> policy = Optional.ofNullable(config.getRestartPolicy())
                 .filter(declared -> !List.of("", "no").contains(declared.getName()));

@@ -32,7 +32,7 @@ public interface Guests {
     String DISK = "/var/lib/faultline/guest";
 
     /** A directory that all guests of a cluster share and may write to. It outlives {@link #removeWithVolumes}. */
-    String SHARED = GuestTools.FOLDER + "/backup";
+    String SHARED = GuestToolInstaller.FOLDER + "/backup";
 
     /**
      * Casts a cluster to this interface.

@@ -12,7 +12,7 @@ import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.ShortProcess;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,12 +69,14 @@ public final class ImageBuild {
                 build.command().add("--network=host");
             }
             build.command().add(context.toString());
-            Shell.Result result = ShortProcess.run(build.redirectErrorStream(true), Timeouts.IMAGE)
+            Shell.Result result = ShortProcess.run(build.redirectErrorStream(true), TimeoutScaling.IMAGE)
                     .result();
             if (!result.ok()) {
                 throw failed(
                         folder,
-                        result.timedOut() ? "docker build " + result.summary(Timeouts.IMAGE) : lastLines(result.out()),
+                        result.timedOut()
+                                ? "docker build " + result.summary(TimeoutScaling.IMAGE)
+                                : lastLines(result.out()),
                         null);
             }
             return requireNonNull(Engine.client().inspectImageCmd(tag).exec().getId());

@@ -5,7 +5,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.docker.ResourceRemover.Resource;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
 record NodeAccessProbe(DockerClient client, Images images, Map<String, String> labels, Clock clock) {
     private static final int API_PORT = 8474;
     /** Some virtual machines look for new ports only every few seconds, and forward none before. */
-    private static final Duration TIMEOUT = Timeouts.seconds(20);
+    private static final Duration TIMEOUT = TimeoutScaling.seconds(20);
 
     private static final int ANSWER_MILLIS_MAX = 5_000;
     private static final Duration POLL = Duration.ofMillis(50);

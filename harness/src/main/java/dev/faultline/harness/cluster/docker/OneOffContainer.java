@@ -9,7 +9,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.VolumesFrom;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.cluster.internal.GuestLog;
+import dev.faultline.harness.cluster.internal.ContainerLogReader;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Shutdown;
@@ -80,7 +80,7 @@ record OneOffContainer(DockerClient client, Clock clock, Function<CreateContaine
             InspectContainerResponse.ContainerState last = state.get();
             Long exit = last.getExitCodeLong();
             ByteArrayOutputStream output = new ByteArrayOutputStream();
-            GuestLog.copy(client, id, lines, output);
+            ContainerLogReader.copy(client, id, lines, output);
             return new Shell.Result(
                     isRunning(last) || exit == null ? TIMED_OUT : exit.intValue(),
                     output.toString(StandardCharsets.UTF_8),
@@ -103,7 +103,7 @@ record OneOffContainer(DockerClient client, Clock clock, Function<CreateContaine
                         .filter(mount -> mount.getName() != null && mount.getDestination() != null)
                         .map(mount ->
                                 Objects.requireNonNull(mount.getDestination()).getPath() + "/")
-                        .filter(path -> !path.equals(GuestTools.FOLDER + "/"))
+                        .filter(path -> !path.equals(GuestToolInstaller.FOLDER + "/"))
                         .anyMatch(path -> data.map(directory -> (directory + "/").startsWith(path))
                                 .orElse(true));
         if (!reached) {

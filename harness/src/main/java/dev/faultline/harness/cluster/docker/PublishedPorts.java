@@ -8,7 +8,7 @@ import com.github.dockerjava.api.model.Ports.Binding;
 import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.net.InetSocketAddress;
@@ -47,7 +47,7 @@ record PublishedPorts(SortedMap<Integer, Integer> inside) {
     /** Waits for the published ports of a container. Docker Desktop assigns them some time after the start. */
     Node.Way to(DockerClient client, String container, Clock clock) {
         Map<Integer, Integer> outside = new HashMap<>();
-        Await.until(clock, Timeouts.seconds(20), Duration.ofMillis(50), () -> {
+        Await.until(clock, TimeoutScaling.seconds(20), Duration.ofMillis(50), () -> {
             InspectContainerResponse state =
                     client.inspectContainerCmd(container).exec();
             inside.forEach((dialled, port) -> hostPort(state, port).ifPresent(found -> outside.put(dialled, found)));

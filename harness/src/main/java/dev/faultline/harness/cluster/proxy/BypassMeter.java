@@ -6,7 +6,7 @@ import dev.faultline.harness.cluster.proxy.PacketMeter.Counter;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.internal.IndirectRoutes.Finding;
 import dev.faultline.harness.net.internal.ReplyPath;
-import dev.faultline.harness.net.internal.SystemTraffic;
+import dev.faultline.harness.net.internal.SystemTrafficMeter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,13 +31,13 @@ import java.util.stream.Stream;
  * <p>On a shared host only UDP on the system's ports counts. TCP on those ports is closed at every other address, and
  * the remaining traffic may belong to the host's owner. A partition also watches the {@link ListenerConnections} there.
  */
-record BypassMeter(ProbedNetwork network) implements SystemTraffic {
+record BypassMeter(NetworkProber network) implements SystemTrafficMeter {
     /** Matches the established connections that this node opened, other than those of its proxies. */
     private static final String DIRECT = "-m conntrack --ctdir ORIGINAL -m owner --socket-exists ! --uid-owner "
             + ProxiedNetwork.PROXY_USER + " -p tcp --tcp-flags SYN,FIN,RST NONE ";
 
     /** Matches the data from other hosts that NAT has not redirected. */
-    private static final String UNTRANSLATED = "! -i lo -m conntrack ! --ctstate DNAT " + IptablesRules.DATA;
+    private static final String UNTRANSLATED = "! -i lo -m conntrack ! --ctstate DNAT " + IptablesRestoreScript.DATA;
 
     enum Kind {
         /** Packets that the fault should have hit. */
@@ -100,7 +100,7 @@ record BypassMeter(ProbedNetwork network) implements SystemTraffic {
         Map<ProxiedNode, List<String>> lossy = onEach(
                 links.stream().map(link -> network.node(link.to())),
                 node -> node.chains().losses().stream()
-                        .map(IptablesRules.Loss::peer)
+                        .map(IptablesRestoreScript.Loss::peer)
                         .toList());
         List<Flow> flows = arrivals(links, 0);
         flows.removeIf(flow -> lossy.getOrDefault(flow.node, List.of()).contains(flow.address));
@@ -114,7 +114,7 @@ record BypassMeter(ProbedNetwork network) implements SystemTraffic {
             ProxiedNode node = network.node(link.to());
             ProxiedNode peer = network.node(link.from());
             List<String> matches = port > 0
-                    ? IptablesRules.Drop.port(port)
+                    ? IptablesRestoreScript.Drop.port(port)
                     : List.of(node.isShared() ? node.datagrams() : Firewall.NOT_ICMPV6);
             for (String address : addresses.getOrDefault(peer, List.of())) {
                 matches.forEach(match -> flows.add(
@@ -226,7 +226,7 @@ record BypassMeter(ProbedNetwork network) implements SystemTraffic {
     @Override
     public Map<String, Long> dataPackets(String name) {
         ProxiedNode node = network.node(name);
-        String data = "! -i lo " + IptablesRules.DATA;
+        String data = "! -i lo " + IptablesRestoreScript.DATA;
         String notOurs = data + "-m multiport ! --ports " + SharedHost.joined(ProxyPlan.RESERVED);
         Map<Counter, String> sources = new HashMap<>();
         for (ProxiedNode peer : network.nodes) {
@@ -250,12 +250,13 @@ record BypassMeter(ProbedNetwork network) implements SystemTraffic {
     @Override
     public ReplyPath replies(Link link) {
         ProxiedNode caller = network.node(link.from());
-        return new ProxiedReplies(caller, caller.plan().toPeer(link.to()));
+        return new ProxyReplyCounter(caller, caller.plan().toPeer(link.to()));
     }
 
     @Override
     public ReplyPath clientReplies(String name) {
-        return new ProxiedReplies(network.node(name), network.node(name).plan().forClients());
+        return new ProxyReplyCounter(
+                network.node(name), network.node(name).plan().forClients());
     }
 
     private Watch watch(List<Flow> flows, String format) {

@@ -19,7 +19,7 @@ final class Firewall {
     /** Makes later rules apply to IPv6 too. If the kernel cannot do that, it cannot prove a fault there either. */
     void coverIpv6() {
         if (!families.contains(IpFamily.V6)
-                && tryRestore(IpFamily.V6, IptablesRules.chains("", List.of(NOT_ICMPV6)))
+                && tryRestore(IpFamily.V6, IptablesRestoreScript.chains("", List.of(NOT_ICMPV6)))
                         .ok()) {
             families = List.of(IpFamily.values());
         }
@@ -29,8 +29,8 @@ final class Firewall {
         return families;
     }
 
-    IptablesChains chains() {
-        return IptablesChains.parse(families.stream().map(this::save).collect(Collectors.joining("\n")));
+    ParsedIptablesChains chains() {
+        return ParsedIptablesChains.parse(families.stream().map(this::save).collect(Collectors.joining("\n")));
     }
 
     /** The mangle table, with its counters. */

@@ -55,7 +55,7 @@ public final class KernelClock implements Clock {
     public void compare(Node node) {
         try {
             Delay seen = new ClientDelayProbe(machine)
-                    .measure(node.fromHere(ProxyPlan.PROBE_PORT), EXCHANGES, NodeProbe.TIMEOUT);
+                    .measure(node.fromHere(ProxyPlan.PROBE_PORT), EXCHANGES, DatagramProbe.TIMEOUT);
             Duration ahead = seen.there().minus(seen.back()).dividedBy(2);
             aheadNanos = ahead.abs().compareTo(SAME_KERNEL) < 0 ? 0 : ahead.toNanos();
         } catch (IOException e) {

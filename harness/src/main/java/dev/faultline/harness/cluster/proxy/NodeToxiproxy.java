@@ -3,7 +3,7 @@ package dev.faultline.harness.cluster.proxy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.harness.internal.DaemonThreads;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.net.Impairment;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.net.internal.ClientProxies;
@@ -279,7 +279,7 @@ final class NodeToxiproxy {
     }
 
     private <T> T talk(String what, int secondsMax, Callable<T> conversation) {
-        long limit = Timeouts.seconds(secondsMax).toSeconds();
+        long limit = TimeoutScaling.seconds(secondsMax).toSeconds();
         FutureTask<T> task = new FutureTask<>(conversation);
         DaemonThreads.create("faultline-toxiproxy-" + node, task).start();
         try {

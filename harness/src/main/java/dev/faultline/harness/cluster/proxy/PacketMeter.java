@@ -77,7 +77,8 @@ final class PacketMeter {
                 .map(each -> "-A " + CHAINS + each.hook + " " + each.match + " -m comment --comment " + each.id());
         if (!missing.isEmpty()) {
             firewall.restore(
-                    family, IptablesRules.mangle(Stream.concat(chains, rules).toList()));
+                    family,
+                    IptablesRestoreScript.mangle(Stream.concat(chains, rules).toList()));
         }
     }
 }

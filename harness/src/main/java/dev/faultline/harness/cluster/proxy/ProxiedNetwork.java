@@ -4,8 +4,8 @@ import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.net.NetworkException;
-import dev.faultline.harness.net.internal.ProxyRoutes;
-import dev.faultline.harness.net.internal.SystemTraffic;
+import dev.faultline.harness.net.internal.RoutesThroughProxies;
+import dev.faultline.harness.net.internal.SystemTrafficMeter;
 import dev.faultline.harness.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
-public final class ProxiedNetwork extends FaultableNetwork implements ProxyRoutes, SystemTraffic.Source {
+public final class ProxiedNetwork extends FirewallAndProxyFaults
+        implements RoutesThroughProxies, SystemTrafficMeter.Source {
     /**
      * Toxiproxy's user ID, whose traffic is exempt from redirection. Distributions and images do not assign this ID.
      */
@@ -159,7 +160,7 @@ public final class ProxiedNetwork extends FaultableNetwork implements ProxyRoute
     }
 
     @Override
-    public SystemTraffic systemTraffic() {
+    public SystemTrafficMeter systemTraffic() {
         return new BypassMeter(this);
     }
 

@@ -7,7 +7,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.internal.Digests;
 import dev.faultline.harness.net.NetworkException;
-import dev.faultline.harness.net.internal.ConnectionResets;
+import dev.faultline.harness.net.internal.ResetsConnections;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class ProxiedNode {
     private final @Nullable SharedHost shared;
     private final ProxyPlan plan;
     private final NodeToxiproxy proxies;
-    private final NodeProbe probe;
+    private final DatagramProbe probe;
     private final Firewall firewall = new Firewall(this);
     private final PacketMeter meter = new PacketMeter(firewall);
     private volatile List<String> addresses;
@@ -56,7 +56,7 @@ final class ProxiedNode {
         this.shared = shared;
         this.plan = new ProxyPlan(node.address(), node.portsOr(ports));
         this.proxies = new NodeToxiproxy(node.name(), node.fromHere(ProxyPlan.API_PORT));
-        this.probe = new NodeProbe(node.shell());
+        this.probe = new DatagramProbe(node.shell());
         this.addresses = List.of(node.address());
     }
 
@@ -136,29 +136,30 @@ final class ProxiedNode {
         peers.forEach(this::planPeer);
         proxies.awaitApi();
         proxies.create(plan.specs());
-        restore(chains(peers) + IptablesRules.redirects(plan.specs(), gateway));
+        restore(chains(peers) + IptablesRestoreScript.redirects(plan.specs(), gateway));
         onNode(() -> {
             probe.start(address(), peers.stream().map(Node::address).toList());
             return name();
         });
     }
 
-    /** Adds the rules of {@link IptablesRules#refusals}, and returns false if the kernel lacks a module for them. */
+    /** Adds the rules of {@link IptablesRestoreScript#refusals}, and returns false if the kernel lacks a module for them. */
     boolean prepareRefusals() {
-        return firewall.tryRestore(IpFamily.V4, IptablesRules.refusals()).ok();
+        return firewall.tryRestore(IpFamily.V4, IptablesRestoreScript.refusals())
+                .ok();
     }
 
     /** Refuses connections to the closed ports of these prepared peers, unless the kernel cannot copy packets. */
     void refuseFor(List<ProxiedNode> peers) {
         firewall.tryRestore(
                 IpFamily.V4,
-                IptablesRules.copies(peers.stream()
+                IptablesRestoreScript.copies(peers.stream()
                         .flatMap(peer -> plan.toPeer(peer.name()).stream())
                         .toList()));
     }
 
     void bypassProxiesToPeers() {
-        restore(IptablesRules.bypass());
+        restore(IptablesRestoreScript.bypass());
     }
 
     private List<ProxyPlan.Spec> planPeer(Node peer) {
@@ -167,7 +168,7 @@ final class ProxiedNode {
 
     private String chains(Collection<Node> peers) {
         return shared == null
-                ? IptablesRules.chains()
+                ? IptablesRestoreScript.chains()
                 : shared.chains(
                         address(),
                         ports,
@@ -188,7 +189,7 @@ final class ProxiedNode {
         List<ProxyPlan.Spec> added = plan.addPeer(peer.name(), peer.address(), peerPorts);
         if (!added.isEmpty()) {
             proxies.create(added);
-            restore(IptablesRules.redirects(added, gateway));
+            restore(IptablesRestoreScript.redirects(added, gateway));
         }
     }
 
@@ -199,7 +200,7 @@ final class ProxiedNode {
             firewall.coverIpv6();
         }
         proxies.create(plan.cover(byNode));
-        restore(IptablesRules.onlyRedirects(
+        restore(IptablesRestoreScript.onlyRedirects(
                 plan.specs(),
                 gateway,
                 byNode.values().stream().flatMap(List::stream).toList()));
@@ -211,21 +212,22 @@ final class ProxiedNode {
         addresses.forEach(
                 (peer, address) -> byOldAddress.put(plan.toPeer(peer).get(0).address(), address));
         UnaryOperator<String> moved = address -> byOldAddress.getOrDefault(address, address);
-        IptablesChains old = chains();
-        List<IptablesRules.Drop> drops = old.drops().keySet().stream()
+        ParsedIptablesChains old = chains();
+        List<IptablesRestoreScript.Drop> drops = old.drops().keySet().stream()
                 .filter(drop -> byOldAddress.containsKey(drop.peer()))
                 .toList();
-        change(drops, IptablesRules::mend);
+        change(drops, IptablesRestoreScript::mend);
         change(
                 drops.stream()
-                        .map(drop -> new IptablesRules.Drop(drop.outgoing(), moved.apply(drop.peer()), drop.match()))
+                        .map(drop ->
+                                new IptablesRestoreScript.Drop(drop.outgoing(), moved.apply(drop.peer()), drop.match()))
                         .toList(),
-                IptablesRules::cut);
-        restore(IptablesRules.losses(old.losses().stream()
-                .map(loss -> new IptablesRules.Loss(moved.apply(loss.peer()), loss.probability()))
+                IptablesRestoreScript::cut);
+        restore(IptablesRestoreScript.losses(old.losses().stream()
+                .map(loss -> new IptablesRestoreScript.Loss(moved.apply(loss.peer()), loss.probability()))
                 .toList()));
         whileUnreachable(byOldAddress.keySet(), () -> addresses.forEach(this::follow));
-        restore(IptablesRules.onlyRedirects(plan.specs(), gateway, List.of()));
+        restore(IptablesRestoreScript.onlyRedirects(plan.specs(), gateway, List.of()));
     }
 
     private void follow(String peer, String address) {
@@ -269,17 +271,18 @@ final class ProxiedNode {
     }
 
     /** Adds only the rules that are missing, so that no rule is duplicated and existing counters keep their values. */
-    synchronized void cut(Collection<IptablesRules.Drop> drops) {
-        Set<IptablesRules.Drop> existing = chains().drops().keySet();
-        change(drops.stream().filter(drop -> !existing.contains(drop)).toList(), IptablesRules::cut);
+    synchronized void cut(Collection<IptablesRestoreScript.Drop> drops) {
+        Set<IptablesRestoreScript.Drop> existing = chains().drops().keySet();
+        change(drops.stream().filter(drop -> !existing.contains(drop)).toList(), IptablesRestoreScript::cut);
     }
 
-    synchronized void mend(Collection<IptablesRules.Drop> drops) {
-        Set<IptablesRules.Drop> existing = chains().drops().keySet();
-        change(drops.stream().filter(existing::contains).toList(), IptablesRules::mend);
+    synchronized void mend(Collection<IptablesRestoreScript.Drop> drops) {
+        Set<IptablesRestoreScript.Drop> existing = chains().drops().keySet();
+        change(drops.stream().filter(existing::contains).toList(), IptablesRestoreScript::mend);
     }
 
-    private void change(List<IptablesRules.Drop> drops, Function<List<IptablesRules.Drop>, String> rules) {
+    private void change(
+            List<IptablesRestoreScript.Drop> drops, Function<List<IptablesRestoreScript.Drop>, String> rules) {
         if (!drops.isEmpty()) {
             restore(rules.apply(drops));
         }
@@ -287,24 +290,24 @@ final class ProxiedNode {
 
     /** Drops packets from these peers with this probability, which replaces any earlier one. */
     synchronized void lose(Collection<String> peers, double probability) {
-        List<IptablesRules.Loss> losses = lossesBut(peers);
-        peers.forEach(peer -> losses.add(new IptablesRules.Loss(peer, probability)));
-        restore(IptablesRules.losses(losses));
+        List<IptablesRestoreScript.Loss> losses = lossesBut(peers);
+        peers.forEach(peer -> losses.add(new IptablesRestoreScript.Loss(peer, probability)));
+        restore(IptablesRestoreScript.losses(losses));
     }
 
     synchronized void unlose(Collection<String> peers) {
-        restore(IptablesRules.losses(lossesBut(peers)));
+        restore(IptablesRestoreScript.losses(lossesBut(peers)));
     }
 
-    private List<IptablesRules.Loss> lossesBut(Collection<String> peers) {
-        List<IptablesRules.Loss> losses = new ArrayList<>(chains().losses());
+    private List<IptablesRestoreScript.Loss> lossesBut(Collection<String> peers) {
+        List<IptablesRestoreScript.Loss> losses = new ArrayList<>(chains().losses());
         losses.removeIf(loss -> peers.contains(loss.peer()));
         return losses;
     }
 
     /** Removes the fault rules and the toxics. If one removal fails, the other still runs. */
     synchronized void heal() {
-        AllAtOnce.each(List.of(() -> restore(IptablesRules.mendAll()), proxies::reset), Runnable::run);
+        AllAtOnce.each(List.of(() -> restore(IptablesRestoreScript.mendAll()), proxies::reset), Runnable::run);
     }
 
     /**
@@ -333,7 +336,7 @@ final class ProxiedNode {
         return !result.timedOut();
     }
 
-    IptablesChains chains() {
+    ParsedIptablesChains chains() {
         return firewall.chains();
     }
 
@@ -367,7 +370,7 @@ final class ProxiedNode {
     }
 
     /** Resets the system's connections with other hosts, whether or not they pass a proxy. */
-    ConnectionResets.Count resetAll() {
+    ResetsConnections.Count resetAll() {
         String script = "ss -tnHe state established \"$1\" && ss -K -tnH state established \"$1\" > /dev/null"
                 + " && echo after && ss -tnHe state established \"$1\"";
         String filter = EstablishedSockets.withOtherHosts(address());
@@ -378,10 +381,10 @@ final class ProxiedNode {
         long survived = EstablishedSockets.parse(lists[1]).stream()
                 .filter(before::contains)
                 .count();
-        return new ConnectionResets.Count(before.size(), (int) survived);
+        return new ResetsConnections.Count(before.size(), (int) survived);
     }
 
-    <T> T probe(Function<NodeProbe, T> query) {
+    <T> T probe(Function<DatagramProbe, T> query) {
         return onNode(() -> query.apply(probe));
     }
 

@@ -103,7 +103,7 @@ public record SharedHost(String clients, int sshPort) {
                 "-p tcp -m multiport --ports " + joined(entrances.values()) + " -m multiport ! --ports " + served + " "
                         + ssh,
                 "-p udp " + onPorts(ports) + "," + DATAGRAMS + " ");
-        return IptablesRules.chains("-d " + address + " ", faulty)
+        return IptablesRestoreScript.chains("-d " + address + " ", faulty)
                 + ways(address, ports, entrances, peers)
                 + firewallRules(
                         served,
@@ -130,7 +130,7 @@ public record SharedHost(String clients, int sshPort) {
             String whose = proxied ? "-m owner --uid-owner " + ProxiedNetwork.PROXY_USER + " " : "";
             for (String peer : peers) {
                 text.append("-A %s -d %s -p tcp --dport %d %s-j DNAT --to-destination %2$s:%5$d\n"
-                        .formatted(IptablesRules.PEERS, peer, port, whose, entrance));
+                        .formatted(IptablesRestoreScript.PEERS, peer, port, whose, entrance));
                 text.append(in(peer, entrance, address, port));
             }
             text.append(in(clients, entrance, address, port));
@@ -140,7 +140,7 @@ public record SharedHost(String clients, int sshPort) {
 
     private static String in(String visitor, int entrance, String address, int port) {
         return "-A %s -s %s -p tcp --dport %d -j DNAT --to-destination %s:%d\n"
-                .formatted(IptablesRules.CLIENTS, visitor, entrance, address, port);
+                .formatted(IptablesRestoreScript.CLIENTS, visitor, entrance, address, port);
     }
 
     /**

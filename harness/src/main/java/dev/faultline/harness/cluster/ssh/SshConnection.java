@@ -6,7 +6,7 @@ import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.JSchHostKeyException;
 import com.jcraft.jsch.Session;
 import dev.faultline.harness.cluster.ShellException;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * failures before a command is sent are retried: a refused or reset connection, or a channel that did not open.
  */
 final class SshConnection implements AutoCloseable {
-    private static final int CONNECT_MILLIS_MAX = (int) Timeouts.seconds(3).toMillis();
+    private static final int CONNECT_MILLIS_MAX =
+            (int) TimeoutScaling.seconds(3).toMillis();
     private static final long BACKOFF_MILLIS_FIRST = 20;
     private static final long BACKOFF_MILLIS_MAX = 500;
-    private static final int KEEP_ALIVE_MILLIS = (int) Timeouts.seconds(5).toMillis();
+    private static final int KEEP_ALIVE_MILLIS = (int) TimeoutScaling.seconds(5).toMillis();
     private static final String LOOPBACK = "127.0.0.1";
 
     private final String name;

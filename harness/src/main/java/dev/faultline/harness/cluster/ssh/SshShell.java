@@ -10,7 +10,7 @@ import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.internal.LineSplitter;
 import dev.faultline.harness.internal.ShellQuoting;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -49,9 +49,9 @@ public final class SshShell implements Shell, AutoCloseable {
     private static final int CHANNELS_OF_USERS_MAX = 8;
 
     /** The node sends SIGKILL one second after the timeout; the rest allows for network delay. */
-    private static final Duration GRACE = Timeouts.seconds(4);
+    private static final Duration GRACE = TimeoutScaling.seconds(4);
     /** How long refused connections are retried before the call fails. */
-    private static final Duration CONNECT_TIMEOUT = Timeouts.seconds(3);
+    private static final Duration CONNECT_TIMEOUT = TimeoutScaling.seconds(3);
 
     private final String name;
     private final SshConnection connection;

@@ -7,10 +7,10 @@ import dev.faultline.harness.fault.Claim;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.fault.clock.NodeClock.Reading;
+import dev.faultline.harness.fault.clock.ProcessClock.Reading;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.system.SystemUnderTest.Process;
-import dev.faultline.harness.system.internal.PortOwners;
+import dev.faultline.harness.system.internal.ClientPortListeners;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class ClockInjection implements Injection {
     private final SortedMap<String, Reading> bystanders = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Reading> after = new ConcurrentSkipListMap<>();
     private final SortedMap<String, List<Reading>> levels = new ConcurrentSkipListMap<>();
-    private final SortedMap<String, SystemClocks> startedBefore = new ConcurrentSkipListMap<>();
+    private final SortedMap<String, NodeProcessClocks> startedBefore = new ConcurrentSkipListMap<>();
     private final SortedMap<String, DescendantClocks> families = new ConcurrentSkipListMap<>();
     private final SortedMap<String, Duration> gaps = new ConcurrentSkipListMap<>();
     private final SortedMap<String, String> bypasses = new ConcurrentSkipListMap<>();
@@ -76,7 +76,7 @@ final class ClockInjection implements Injection {
     }
 
     private void move(String name) {
-        SystemClocks clocks = requireNonNull(startedBefore.get(name));
+        NodeProcessClocks clocks = requireNonNull(startedBefore.get(name));
         bases.put(name, clocks.move(fault.skew()));
         first.put(name, clocks.main().read());
     }
@@ -97,7 +97,7 @@ final class ClockInjection implements Injection {
     }
 
     private void observe(String name, Process now) {
-        NodeClock clock = clock(name, now);
+        ProcessClock clock = clock(name, now);
         if (!victims.containsKey(name)) {
             bystanders.put(name, clock.read());
         } else {
@@ -109,8 +109,8 @@ final class ClockInjection implements Injection {
     }
 
     private void observeOthers(String name, Process main) {
-        PortOwners owners =
-                PortOwners.on(field.cluster(), field.system(), field.cluster().node(name));
+        ClientPortListeners owners = ClientPortListeners.on(
+                field.cluster(), field.system(), field.cluster().node(name));
         DescendantClocks family = DescendantClocks.of(
                 clocks(name, main).others(),
                 requireNonNull(startedBefore.get(name)).others(),
@@ -130,7 +130,7 @@ final class ClockInjection implements Injection {
         }
     }
 
-    private void seeAllLevels(String name, NodeClock clock) {
+    private void seeAllLevels(String name, ProcessClock clock) {
         List<Reading> readings =
                 new ArrayList<>(Stream.ofNullable(last.get(name)).toList());
         Await.until(field.clock(), LEVELS_TIMEOUT, POLL, () -> {
@@ -275,13 +275,13 @@ final class ClockInjection implements Injection {
         return field.system().process(field.cluster().node(name));
     }
 
-    private SystemClocks clocks(String name, Process main) {
-        return SystemClocks.of(field.system(), field.cluster().node(name), main);
+    private NodeProcessClocks clocks(String name, Process main) {
+        return NodeProcessClocks.of(field.system(), field.cluster().node(name), main);
     }
 
-    private NodeClock clock(String name, Process process) {
+    private ProcessClock clock(String name, Process process) {
         Node node = field.cluster().node(name);
-        return NodeClock.of(node, process);
+        return ProcessClock.of(node, process);
     }
 
     private static String shown(Map<String, Reading> readings, String name) {

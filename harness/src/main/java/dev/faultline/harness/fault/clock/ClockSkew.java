@@ -102,7 +102,7 @@ public final class ClockSkew implements FaultKind {
                     field.cluster().nodes(),
                     node -> field.system()
                             .process(node)
-                            .ifPresent(process -> SystemClocks.of(field.system(), node, process)
+                            .ifPresent(process -> NodeProcessClocks.of(field.system(), node, process)
                                     .reset()));
         }
         return List.of();

@@ -1,6 +1,6 @@
 package dev.faultline.harness.fault.clock;
 
-import dev.faultline.harness.fault.clock.NodeClock.Reading;
+import dev.faultline.harness.fault.clock.ProcessClock.Reading;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,10 +21,10 @@ record DescendantClocks(Map<Long, Reading> moved, int unmoved) {
      * @param members the current processes
      * @param atFirst those at the time of the injection
      */
-    static DescendantClocks of(Set<NodeClock> members, Set<NodeClock> atFirst, Duration tolerance) {
+    static DescendantClocks of(Set<ProcessClock> members, Set<ProcessClock> atFirst, Duration tolerance) {
         Map<Long, Reading> moved = new LinkedHashMap<>();
         Map<Long, Reading> young = new LinkedHashMap<>();
-        for (NodeClock member : members) {
+        for (ProcessClock member : members) {
             member.readIfAlive()
                     .ifPresent(reading -> (atFirst.contains(member) ? moved : young).put(member.pid(), reading));
         }

@@ -124,6 +124,6 @@ public record BreakDisk(SortedSet<String> targets, String shape, int amount, int
         if (losesWrites()) {
             return new LostWritesInjection(field, this);
         }
-        return damagesFiles() ? new DamageInjection(field, this) : new FailingDiskInjection(field, this);
+        return damagesFiles() ? new FileCorruptionInjection(field, this) : new FailingDiskInjection(field, this);
     }
 }

@@ -6,10 +6,10 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** The fault-injecting file system that {@code faultline-disk} mounts at a node's data directory. */
 public final class NodeDisk {
-    private static final Duration TIMEOUT = Timeouts.seconds(30);
+    private static final Duration TIMEOUT = TimeoutScaling.seconds(30);
     private static final String STORE = "/var/lib/faultline-disk";
 
     private final Shell shell;
@@ -48,7 +48,7 @@ public final class NodeDisk {
 
     /** Makes all data and directory entries durable, as they would be some time after a set-up. */
     public static void sync(Cluster cluster) {
-        if (cluster instanceof InjectsFaults && !(cluster instanceof ManagedProcesses)) {
+        if (cluster instanceof InjectsFaults && !(cluster instanceof HasProcessSupervisor)) {
             return;
         }
         AllAtOnce.each(

@@ -2,7 +2,7 @@ package dev.faultline.harness.fault.internal;
 
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.internal.certificate.CertificateKind;
-import dev.faultline.harness.fault.internal.tier.TierFaults;
+import dev.faultline.harness.fault.internal.tier.TierFaultCatalog;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 public final class OptInKinds {
 
     /** The kinds, for no particular system. */
-    public static final List<FaultKind> KINDS = Stream.concat(TierFaults.KINDS.stream(), CertificateKind.KINDS.stream())
+    public static final List<FaultKind> KINDS = Stream.concat(
+                    TierFaultCatalog.KINDS.stream(), CertificateKind.KINDS.stream())
             .toList();
 
     private OptInKinds() {}
 
     /** The kinds as they apply to this system, in the order of {@link #KINDS}. */
     public static List<FaultKind> of(SystemUnderTest system) {
-        return Stream.concat(TierFaults.of(system).stream(), CertificateKind.of(system).stream())
+        return Stream.concat(TierFaultCatalog.of(system).stream(), CertificateKind.of(system).stream())
                 .toList();
     }
 }

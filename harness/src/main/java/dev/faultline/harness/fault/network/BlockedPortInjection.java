@@ -3,7 +3,7 @@ package dev.faultline.harness.fault.network;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Traffic;
 import dev.faultline.harness.net.internal.PortFirewall;
@@ -16,7 +16,7 @@ import java.util.Map;
  * the system's other peer ports respond and the probe's datagrams arrive.
  */
 final class BlockedPortInjection implements Injection {
-    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(5);
+    private static final Duration REPLY_TIMEOUT = TimeoutScaling.seconds(5);
     private static final Duration SILENCE = Duration.ofMillis(500);
 
     private final Field field;

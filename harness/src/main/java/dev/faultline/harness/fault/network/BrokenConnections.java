@@ -27,19 +27,19 @@ interface BrokenConnections extends Fault {
 
     @Override
     default String shape() {
-        return AffectedConnections.of(this).shape(impairment());
+        return ImpairmentScope.of(this).shape(impairment());
     }
 
     @Override
     default String summary() {
-        return impairment().word() + " " + AffectedConnections.of(this);
+        return impairment().word() + " " + ImpairmentScope.of(this);
     }
 
     @Override
     default String description() {
-        String connections = AffectedConnections.of(this).ofClients()
+        String connections = ImpairmentScope.of(this).ofClients()
                 ? "the client connections of " + String.join(" ", targets())
-                : "the connections on " + AffectedConnections.of(this);
+                : "the connections on " + ImpairmentScope.of(this);
         return impairment() instanceof Impairment.Reset
                 ? "reset " + connections
                 : "leave " + connections + " half-open";
@@ -53,18 +53,18 @@ interface BrokenConnections extends Fault {
 
     @Override
     default Set<String> closedToClients() {
-        return AffectedConnections.of(this).ofClients() ? targets() : Set.of();
+        return ImpairmentScope.of(this).ofClients() ? targets() : Set.of();
     }
 
     @Override
     default Map<String, Object> fields() {
-        return AffectedConnections.of(this).fields(Map.of());
+        return ImpairmentScope.of(this).fields(Map.of());
     }
 
     /** The proof holds connections open from before the fault until after it. */
     @Override
     default Set<Claim> claims() {
-        Set<Claim> claims = new LinkedHashSet<>(AffectedConnections.of(this).claims());
+        Set<Claim> claims = new LinkedHashSet<>(ImpairmentScope.of(this).claims());
         claims.addAll(Claim.hosts(targets(), true));
         links().forEach(link -> claims.addAll(Claim.hosts(List.of(link.from(), link.to()), true)));
         return claims;
@@ -74,7 +74,7 @@ interface BrokenConnections extends Fault {
     default Injection inject(Field field) {
         return BypassProof.ofProxies(
                 field,
-                AffectedConnections.of(this),
-                () -> new ConnectionInjection(field, AffectedConnections.of(this), impairment()));
+                ImpairmentScope.of(this),
+                () -> new ResetOrHalfOpenInjection(field, ImpairmentScope.of(this), impairment()));
     }
 }

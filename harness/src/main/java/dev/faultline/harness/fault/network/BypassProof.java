@@ -6,8 +6,8 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.internal.IndirectRoutes;
 import dev.faultline.harness.net.internal.IndirectRoutes.Finding;
-import dev.faultline.harness.net.internal.SystemTraffic;
-import dev.faultline.harness.net.internal.SystemTraffic.Watch;
+import dev.faultline.harness.net.internal.SystemTrafficMeter;
+import dev.faultline.harness.net.internal.SystemTrafficMeter.Watch;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +55,7 @@ final class BypassProof implements Injection {
     }
 
     /** Injects a fault that reaches only what passes the proxies. */
-    static Injection ofProxies(Field field, AffectedConnections reach, Supplier<Injection> inject) {
+    static Injection ofProxies(Field field, ImpairmentScope reach, Supplier<Injection> inject) {
         if (reach.ofClients()) {
             Watch packets = watch(field, traffic -> traffic.aroundClientProxies(reach.targets()));
             return new BypassProof(inject.get(), packets, Optional::empty, Map.of("bypasses", List.of()));
@@ -68,8 +68,8 @@ final class BypassProof implements Injection {
         return new BypassProof(active, packets, () -> Optional.of(connections), Map.of("bypasses", open));
     }
 
-    private static Watch watch(Field field, Function<SystemTraffic, Watch> start) {
-        return SystemTraffic.of(field.cluster().network()).map(start).orElse(List::of);
+    private static Watch watch(Field field, Function<SystemTrafficMeter, Watch> start) {
+        return SystemTrafficMeter.of(field.cluster().network()).map(start).orElse(List::of);
     }
 
     @Override

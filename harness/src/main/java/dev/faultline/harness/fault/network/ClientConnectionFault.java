@@ -112,15 +112,15 @@ record ClientConnectionFault(Fault plain, Direction direction, Map<String, Integ
 
     @Override
     public Injection inject(Field field) {
-        AffectedConnections reach = new AffectedConnections(targets(), Collections.emptySortedSet(), direction);
+        ImpairmentScope reach = new ImpairmentScope(targets(), Collections.emptySortedSet(), direction);
         return BypassProof.ofProxies(field, reach, () -> inject(field, reach));
     }
 
-    private Injection inject(Field field, AffectedConnections reach) {
+    private Injection inject(Field field, ImpairmentScope reach) {
         if (plain instanceof SlowClients slow) {
             return new SlowClientsInjection(field, slow, direction);
         } else if (plain instanceof DegradedConnections degraded) {
-            return SampledInjection.start(field, reach, degraded.impairment());
+            return DegradationInjection.start(field, reach, degraded.impairment());
         }
         int amount = timing.values().stream().findFirst().orElse(0);
         if (plain instanceof Reset) {
@@ -128,7 +128,7 @@ record ClientConnectionFault(Fault plain, Direction direction, Map<String, Integ
                     field, reach, timing.containsKey(AFTER_BYTES) ? Closing.TRUNCATE : Closing.RESET, amount);
         }
         return timing.isEmpty()
-                ? new ConnectionInjection(field, reach, new Impairment.HalfOpen())
+                ? new ResetOrHalfOpenInjection(field, reach, new Impairment.HalfOpen())
                 : new ConnectionCloseInjection(
                         field, reach, timing.containsKey(LINGER_MILLIS) ? Closing.LINGER : Closing.TIME_OUT, amount);
     }

@@ -53,6 +53,6 @@ record ClientCut(SortedSet<String> targets) implements Fault {
     @Override
     public Injection inject(Field field) {
         return BypassProof.ofProxies(
-                field, AffectedConnections.of(this), () -> new ClientPartitionInjection(field, List.copyOf(targets)));
+                field, ImpairmentScope.of(this), () -> new ClientPartitionInjection(field, List.copyOf(targets)));
     }
 }

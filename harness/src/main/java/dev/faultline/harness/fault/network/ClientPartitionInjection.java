@@ -3,7 +3,7 @@ package dev.faultline.harness.fault.network;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.net.Held;
 import dev.faultline.harness.net.internal.ClientFirewall;
 import dev.faultline.harness.net.internal.PortFirewall;
@@ -18,7 +18,7 @@ import java.util.Map;
  * because Docker's port forwarder accepts connections that it cannot pass on.
  */
 final class ClientPartitionInjection implements Injection {
-    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(5);
+    private static final Duration REPLY_TIMEOUT = TimeoutScaling.seconds(5);
     private static final Duration SILENCE = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(20);
 

@@ -79,7 +79,7 @@ public final class Connection implements FaultKind {
     @Override
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         SortedSet<String> first = new TreeSet<>(List.of(targets.first()));
-        SortedSet<Link> links = AffectedConnections.ofClients(shape)
+        SortedSet<Link> links = ImpairmentScope.ofClients(shape)
                 ? Collections.emptySortedSet()
                 : new TreeSet<>(List.of(LinkSelection.one(nodes, targets, dice)));
         return create(shape, first, links);
@@ -99,7 +99,7 @@ public final class Connection implements FaultKind {
 
     @Override
     public Fault draw(String shape, Site site, Dice dice) {
-        return create(shape, site.targets(), site.linksUnless(AffectedConnections.ofClients(shape)));
+        return create(shape, site.targets(), site.linksUnless(ImpairmentScope.ofClients(shape)));
     }
 
     @Override
@@ -118,8 +118,8 @@ public final class Connection implements FaultKind {
         return new Form(
                 name,
                 NAME,
-                AffectedConnections.shapes(shape),
+                ImpairmentScope.shapes(shape),
                 List.of("targets", "links"),
-                f -> create(shape, f.nodes("targets"), AffectedConnections.links(f)));
+                f -> create(shape, f.nodes("targets"), ImpairmentScope.links(f)));
     }
 }

@@ -3,7 +3,7 @@ package dev.faultline.harness.fault.network;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.net.Network;
 import dev.faultline.harness.net.NetworkException;
 import dev.faultline.harness.net.internal.ClientProxies;
@@ -23,18 +23,18 @@ final class ConnectionCloseInjection implements Injection {
     /** More than the headers that a transfer adds in either direction. */
     private static final int HEADER_BYTES = 40;
 
-    private static final Duration MARGIN = Timeouts.seconds(2);
+    private static final Duration MARGIN = TimeoutScaling.seconds(2);
 
     private final Field field;
     private final Network network;
-    private final AffectedConnections reach;
+    private final ImpairmentScope reach;
     private final Closing how;
     private final int amount;
     private final Map<String, Object> passed = new LinkedHashMap<>();
     private final long from;
     private long to;
 
-    ConnectionCloseInjection(Field field, AffectedConnections reach, Closing how, int amount) {
+    ConnectionCloseInjection(Field field, ImpairmentScope reach, Closing how, int amount) {
         this.field = field;
         this.network = field.cluster().network();
         this.reach = reach;

@@ -19,19 +19,19 @@ interface DegradedConnections extends Fault {
 
     @Override
     default String shape() {
-        return AffectedConnections.of(this).shape(impairment());
+        return ImpairmentScope.of(this).shape(impairment());
     }
 
     @Override
     default Set<Claim> claims() {
-        return AffectedConnections.of(this).claims();
+        return ImpairmentScope.of(this).claims();
     }
 
     @Override
     default Injection inject(Field field) {
         return BypassProof.ofProxies(
                 field,
-                AffectedConnections.of(this),
-                () -> SampledInjection.start(field, AffectedConnections.of(this), impairment()));
+                ImpairmentScope.of(this),
+                () -> DegradationInjection.start(field, ImpairmentScope.of(this), impairment()));
     }
 }

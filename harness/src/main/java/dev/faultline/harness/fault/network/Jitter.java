@@ -27,11 +27,11 @@ public record Jitter(SortedSet<String> targets, SortedSet<Link> links, int jitte
 
     @Override
     public String summary() {
-        return "jitter of up to " + jitterMillis + " ms on " + AffectedConnections.of(this);
+        return "jitter of up to " + jitterMillis + " ms on " + ImpairmentScope.of(this);
     }
 
     @Override
     public Map<String, Object> fields() {
-        return AffectedConnections.of(this).fields(Map.of("jitterMillis", jitterMillis));
+        return ImpairmentScope.of(this).fields(Map.of("jitterMillis", jitterMillis));
     }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Active jitter, proved by individual one-way delays, which must vary widely both at its start and at its end. */
-final class JitterInjection extends SampledInjection<Duration> {
+final class JitterInjection extends DegradationInjection<Duration> {
     /**
      * Each path gets twice this many samples. They all fall within a quarter of the range only once in hundreds of
      * thousands of faults.
@@ -18,7 +18,7 @@ final class JitterInjection extends SampledInjection<Duration> {
 
     private final Duration enough;
 
-    JitterInjection(Field field, AffectedConnections reach, int mostMillis) {
+    JitterInjection(Field field, ImpairmentScope reach, int mostMillis) {
         super(field, reach);
         this.enough = Duration.ofMillis(mostMillis).dividedBy(4);
     }

@@ -15,7 +15,7 @@ import java.util.SortedSet;
  * @param links both directions of each link, so that either node may be the caller; empty for client connections
  */
 record LostReply(SortedSet<String> targets, SortedSet<Link> links) implements BrokenConnections {
-    static final List<String> SHAPES = AffectedConnections.shapes("lost-reply");
+    static final List<String> SHAPES = ImpairmentScope.shapes("lost-reply");
 
     LostReply {
         targets = Fault.frozen(targets);
@@ -34,7 +34,7 @@ record LostReply(SortedSet<String> targets, SortedSet<Link> links) implements Br
 
     @Override
     public String summary() {
-        return "lose the replies " + (links.isEmpty() ? "to the " : "on ") + new AffectedConnections(targets, links);
+        return "lose the replies " + (links.isEmpty() ? "to the " : "on ") + new ImpairmentScope(targets, links);
     }
 
     @Override
@@ -44,7 +44,7 @@ record LostReply(SortedSet<String> targets, SortedSet<Link> links) implements Br
 
     @Override
     public Injection inject(Field field) {
-        AffectedConnections reach = new AffectedConnections(targets, links);
+        ImpairmentScope reach = new ImpairmentScope(targets, links);
         return BypassProof.ofProxies(field, reach, () -> new LostReplyInjection(field, reach));
     }
 }

@@ -3,12 +3,12 @@ package dev.faultline.harness.fault.network;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.net.Fate;
 import dev.faultline.harness.net.Held;
 import dev.faultline.harness.net.internal.ReplyPath;
 import dev.faultline.harness.net.internal.ReplyPath.Totals;
-import dev.faultline.harness.net.internal.SystemTraffic;
+import dev.faultline.harness.net.internal.SystemTrafficMeter;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.List;
@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  * on each path shows that requests pass even if the system is idle, and that the heal ends the connections.
  */
 final class LostReplyInjection implements Injection {
-    private static final Duration REPLY_TIMEOUT = Timeouts.seconds(5);
+    private static final Duration REPLY_TIMEOUT = TimeoutScaling.seconds(5);
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Field field;
-    private final AffectedConnections reach;
+    private final ImpairmentScope reach;
     private final List<ReplyPath> paths;
     private final List<Held> held;
     private final boolean answeredBefore;
@@ -39,8 +39,8 @@ final class LostReplyInjection implements Injection {
     private List<Totals> atEnd;
     private long to;
 
-    LostReplyInjection(Field field, AffectedConnections reach) {
-        SystemTraffic traffic = SystemTraffic.of(field.cluster().network())
+    LostReplyInjection(Field field, ImpairmentScope reach) {
+        SystemTrafficMeter traffic = SystemTrafficMeter.of(field.cluster().network())
                 .orElseThrow(() -> new IllegalStateException("the network of this provider cannot withhold replies"));
         this.field = field;
         this.reach = reach;

@@ -27,16 +27,16 @@ public record Narrow(SortedSet<String> targets, SortedSet<Link> links, int kilob
 
     @Override
     public String summary() {
-        return "narrow " + AffectedConnections.of(this) + " to " + kilobytesPerSecond + " KB/s";
+        return "narrow " + ImpairmentScope.of(this) + " to " + kilobytesPerSecond + " KB/s";
     }
 
     @Override
     public String description() {
-        return "limit the bandwidth of " + AffectedConnections.of(this) + " to " + kilobytesPerSecond + " KB/s";
+        return "limit the bandwidth of " + ImpairmentScope.of(this) + " to " + kilobytesPerSecond + " KB/s";
     }
 
     @Override
     public Map<String, Object> fields() {
-        return AffectedConnections.of(this).fields(Map.of("kilobytesPerSecond", kilobytesPerSecond));
+        return ImpairmentScope.of(this).fields(Map.of("kilobytesPerSecond", kilobytesPerSecond));
     }
 }

@@ -29,16 +29,16 @@ public record Slice(SortedSet<String> targets, SortedSet<Link> links, int sliceB
 
     @Override
     public String summary() {
-        return "slice " + AffectedConnections.of(this) + " into " + sliceBytes + " bytes";
+        return "slice " + ImpairmentScope.of(this) + " into " + sliceBytes + " bytes";
     }
 
     @Override
     public String description() {
-        return "fragment the traffic of " + AffectedConnections.of(this) + " into pieces of " + sliceBytes + " bytes";
+        return "fragment the traffic of " + ImpairmentScope.of(this) + " into pieces of " + sliceBytes + " bytes";
     }
 
     @Override
     public Map<String, Object> fields() {
-        return AffectedConnections.of(this).fields(Map.of("sliceBytes", sliceBytes, "pauseMicros", pauseMicros));
+        return ImpairmentScope.of(this).fields(Map.of("sliceBytes", sliceBytes, "pauseMicros", pauseMicros));
     }
 }

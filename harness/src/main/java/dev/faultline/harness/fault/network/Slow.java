@@ -100,7 +100,7 @@ public final class Slow implements FaultKind {
 
     @Override
     public Fault draw(String shape, Site site, Dice dice) {
-        SortedSet<Link> links = site.linksUnless(shape.equals("client") || AffectedConnections.ofClients(shape));
+        SortedSet<Link> links = site.linksUnless(shape.equals("client") || ImpairmentScope.ofClients(shape));
         if (!shape.equals("client") && !shape.equals("link")) {
             return impaired(shape, site.targets(), links);
         }
@@ -110,7 +110,7 @@ public final class Slow implements FaultKind {
     }
 
     private static Fault impaired(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
-        boolean clients = AffectedConnections.ofClients(shape) || nodes.size() < 2;
+        boolean clients = ImpairmentScope.ofClients(shape) || nodes.size() < 2;
         SortedSet<Link> links = clients
                 ? Collections.emptySortedSet()
                 : new TreeSet<>(List.of(LinkSelection.one(nodes, targets, dice)));
@@ -150,25 +150,25 @@ public final class Slow implements FaultKind {
                 ClientConnectionFault.extend(new Form(
                         "Jitter",
                         NAME,
-                        AffectedConnections.shapes("jitter"),
+                        ImpairmentScope.shapes("jitter"),
                         List.of("targets", "links", "jitterMillis"),
-                        f -> new Jitter(f.nodes("targets"), AffectedConnections.links(f), (int)
+                        f -> new Jitter(f.nodes("targets"), ImpairmentScope.links(f), (int)
                                 f.whole("jitterMillis", 2, 10_000)))),
                 ClientConnectionFault.extend(new Form(
                         "Narrow",
                         NAME,
-                        AffectedConnections.shapes("bandwidth"),
+                        ImpairmentScope.shapes("bandwidth"),
                         List.of("targets", "links", "kilobytesPerSecond"),
-                        f -> new Narrow(f.nodes("targets"), AffectedConnections.links(f), (int)
+                        f -> new Narrow(f.nodes("targets"), ImpairmentScope.links(f), (int)
                                 f.whole("kilobytesPerSecond", 1, 1000)))),
                 ClientConnectionFault.extend(new Form(
                         "Slice",
                         NAME,
-                        AffectedConnections.shapes("slicer"),
+                        ImpairmentScope.shapes("slicer"),
                         List.of("targets", "links", "sliceBytes", "pauseMicros"),
                         f -> new Slice(
                                 f.nodes("targets"),
-                                AffectedConnections.links(f),
+                                ImpairmentScope.links(f),
                                 (int) f.whole("sliceBytes", 8, 1024),
                                 (int) f.whole("pauseMicros", 100, 20_000)))));
     }

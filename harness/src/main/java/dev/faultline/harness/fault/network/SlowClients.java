@@ -49,6 +49,6 @@ public record SlowClients(SortedSet<String> targets, Duration latency, Duration 
     @Override
     public Injection inject(Field field) {
         return BypassProof.ofProxies(
-                field, AffectedConnections.of(this), () -> new SlowClientsInjection(field, this, Direction.BOTH));
+                field, ImpairmentScope.of(this), () -> new SlowClientsInjection(field, this, Direction.BOTH));
     }
 }

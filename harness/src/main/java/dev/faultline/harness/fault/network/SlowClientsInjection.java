@@ -81,7 +81,7 @@ final class SlowClientsInjection implements Injection {
     }
 
     private Map<String, Delay> measure() {
-        return AffectedConnections.each(field.cluster(), slow.targets(), Function.identity(), network::clientDelay);
+        return ImpairmentScope.each(field.cluster(), slow.targets(), Function.identity(), network::clientDelay);
     }
 
     private Delay less(Delay a, Delay b) {

@@ -49,12 +49,12 @@ public record SlowLinks(SortedSet<String> targets, SortedSet<Link> links, Durati
 
     @Override
     public Set<Claim> claims() {
-        return new AffectedConnections(targets, links).claims();
+        return new ImpairmentScope(targets, links).claims();
     }
 
     @Override
     public Injection inject(Field field) {
         return BypassProof.ofProxies(
-                field, new AffectedConnections(targets, links), () -> new SlowLinksInjection(field, this));
+                field, new ImpairmentScope(targets, links), () -> new SlowLinksInjection(field, this));
     }
 }

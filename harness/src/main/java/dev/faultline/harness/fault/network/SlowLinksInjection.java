@@ -102,7 +102,7 @@ final class SlowLinksInjection implements Injection {
             Sample last = Objects.requireNonNull(after.get(name));
             proved &= !prompt(link, slowed) && sparesReverse(link, slowed) && prompt(link, first) && prompt(link, last);
             numbers.put(name, Map.of("before", first.numbers(), "during", slowed.numbers(), "after", last.numbers()));
-            parts.add(AffectedConnections.probesOn(name) + " took at least " + Durations.millis(slowed.least())
+            parts.add(ImpairmentScope.probesOn(name) + " took at least " + Durations.millis(slowed.least())
                     + " ms (at most "
                     + Durations.millis(slowed.reverseMost()) + " ms in the opposite direction); they took "
                     + Durations.millis(first.least()) + " ms before the fault and " + Durations.millis(last.least())
@@ -128,7 +128,7 @@ final class SlowLinksInjection implements Injection {
     /** Measurements in parallel can disturb each other on a busy machine. Nothing disturbs a simulation. */
     private Map<String, Sample> measure(BiPredicate<Link, Sample> undisturbed) {
         boolean simulated = field.cluster().virtualTime().isPresent();
-        return AffectedConnections.each(
+        return ImpairmentScope.each(
                 field.cluster(),
                 slow.links(),
                 Link::toString,

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** An active bandwidth limit or fragmentation, proved by transfers. */
-final class TransferInjection extends SampledInjection<Leg> {
+final class TransferInjection extends DegradationInjection<Leg> {
     private final ImpairmentCheck passage;
 
-    TransferInjection(Field field, AffectedConnections reach, ImpairmentCheck passage) {
+    TransferInjection(Field field, ImpairmentScope reach, ImpairmentCheck passage) {
         super(field, reach);
         this.passage = passage;
     }

@@ -8,8 +8,8 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.system.SystemUnderTest.Process;
-import dev.faultline.harness.system.internal.ManagedProcesses;
-import dev.faultline.harness.system.internal.PortOwners;
+import dev.faultline.harness.system.internal.ClientPortListeners;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +77,7 @@ final class KillInjection implements Injection {
     @Override
     public void observe() {
         noteSurvivors(node -> process(node).isPresent());
-        if (!(field.cluster() instanceof ManagedProcesses || field.cluster() instanceof HasPidNamespaces)) {
+        if (!(field.cluster() instanceof HasProcessSupervisor || field.cluster() instanceof HasPidNamespaces)) {
             nodes.stream().filter(node -> !survivors.contains(node.name())).forEach(this::noteListener);
         }
         to = field.clock().nanos();
@@ -88,11 +88,11 @@ final class KillInjection implements Injection {
      * Process 1 keeps the socket of a service that systemd activates.
      */
     private void noteListener(Node node) {
-        List<Long> pids = PortOwners.on(field.cluster(), field.system(), node).pids().stream()
+        List<Long> pids = ClientPortListeners.on(field.cluster(), field.system(), node).pids().stream()
                 .filter(pid -> pid != 1)
                 .toList();
         if (!pids.isEmpty()) {
-            bypasses.put(node.name(), new PortOwners(pids).describeBypass(node.name(), "stopped"));
+            bypasses.put(node.name(), new ClientPortListeners(pids).describeBypass(node.name(), "stopped"));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.faultline.harness.fault.process;
 
-import dev.faultline.harness.cluster.internal.HasRestartPolicies;
+import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Field;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SortedSet;
 
 /** The kind of fault that kills processes (SIGKILL) and restarts them with the data they left. */
-public final class Killing extends SignalKind {
+public final class Killing extends SignalFaultKind {
     static final String NAME = "kill";
 
     private final boolean aims;
@@ -85,7 +85,7 @@ public final class Killing extends SignalKind {
         field.cluster().each(field.cluster().nodes(), node -> {
             // The supervisor starts such a node, after it has stored the exit code.
             boolean supervised =
-                    field.cluster() instanceof HasRestartPolicies policies && policies.hasRestartPolicy(node);
+                    field.cluster() instanceof DeclaresRestartPolicies policies && policies.hasRestartPolicy(node);
             if (!supervised && field.system().process(node).isEmpty()) {
                 field.system().start(node, field.cluster(), field.options(), false);
             }

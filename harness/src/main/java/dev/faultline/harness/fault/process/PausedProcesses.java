@@ -6,8 +6,8 @@ import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest.Process;
-import dev.faultline.harness.system.internal.ManagedProcesses;
-import dev.faultline.harness.system.internal.PortOwners;
+import dev.faultline.harness.system.internal.ClientPortListeners;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,7 +43,7 @@ final class PausedProcesses {
 
     /** Says which server is not among these processes; empty if none is known. */
     Optional<String> bypass() {
-        PortOwners owners = PortOwners.on(field.cluster(), field.system(), node);
+        ClientPortListeners owners = ClientPortListeners.on(field.cluster(), field.system(), node);
         return owners.bypassed(others) && owners.bypassed(Set.of(first.pid()))
                 ? Optional.of(owners.describeBypass(node.name(), "paused"))
                 : Optional.empty();
@@ -71,7 +71,7 @@ final class PausedProcesses {
     }
 
     private Shell.Result signal(String signal, long pid) {
-        return ManagedProcesses.signal(field.cluster(), node, pid, signal);
+        return HasProcessSupervisor.signal(field.cluster(), node, pid, signal);
     }
 
     /** Reads fields 3, 14 and 15 of each thread's stat, after removing the command name, which may contain spaces. */

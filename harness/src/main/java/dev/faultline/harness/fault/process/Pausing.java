@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SortedSet;
 
 /** The kind of fault that pauses processes (SIGSTOP) and later resumes them. */
-public final class Pausing extends SignalKind {
+public final class Pausing extends SignalFaultKind {
     static final String NAME = "pause";
 
     @Override

@@ -14,7 +14,7 @@ import java.util.SortedSet;
  * The kind of fault for restarts by an operator: a graceful shutdown, a rolling restart, or a slow start on a busy
  * machine.
  */
-public final class Restarting extends SignalKind {
+public final class Restarting extends SignalFaultKind {
     static final String NAME = "restart";
 
     private static final int BUSY_PERCENT = 5;

@@ -6,14 +6,14 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.system.KeepsLog;
 import dev.faultline.harness.system.KillsAllProcesses;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest.Process;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.Collection;
@@ -52,7 +52,7 @@ public final class Revival {
         if (signal.equals("-KILL") && field.system() instanceof KillsAllProcesses system) {
             system.killAll(node);
         } else {
-            ManagedProcesses.signal(field.cluster(), node, process.pid(), signal)
+            HasProcessSupervisor.signal(field.cluster(), node, process.pid(), signal)
                     .orThrow();
         }
     }
@@ -75,7 +75,7 @@ public final class Revival {
                 : Optional.empty();
         boolean killed = grace.isPresent()
                 && !Await.until(field.clock(), grace.get(), POLL, () -> !runs(node))
-                && ManagedProcesses.signal(field.cluster(), node, process.pid(), "-KILL")
+                && HasProcessSupervisor.signal(field.cluster(), node, process.pid(), "-KILL")
                         .ok();
         return killed ? grace : Optional.empty();
     }
@@ -228,10 +228,11 @@ public final class Revival {
     }
 
     private String lastLine(Node node) {
-        List<String> lines = LogText.lastMessages(
-                NodeLogs.last(field.system(), field.cluster(), node, LogText.LINES_SEARCHED), Excerpts.LOG_LINES);
+        List<String> lines = LogLineClassifier.lastMessages(
+                NodeLogs.last(field.system(), field.cluster(), node, LogLineClassifier.LINES_SEARCHED),
+                Excerpts.LOG_LINES);
         return lines.stream()
-                .filter(LogText::isError)
+                .filter(LogLineClassifier::isError)
                 .reduce((first, last) -> last)
                 .map(line -> "; its log says: " + Excerpts.line(line))
                 .or(() -> lines.stream()

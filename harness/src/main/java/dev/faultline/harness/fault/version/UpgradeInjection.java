@@ -22,7 +22,7 @@ import java.util.TreeSet;
 final class UpgradeInjection implements Injection {
     private final Field field;
     private final Upgradable system;
-    private final RollingChange change;
+    private final RollingImageSwitch change;
     private final List<Node> nodes;
     private final String first;
     private final String image;
@@ -39,7 +39,7 @@ final class UpgradeInjection implements Injection {
     UpgradeInjection(Field field, SortedSet<String> targets) {
         this.field = field;
         this.system = (Upgradable) field.system();
-        this.change = new RollingChange(field);
+        this.change = new RollingImageSwitch(field);
         this.nodes = targets.stream().map(field.cluster()::node).toList();
         this.first = system.program(nodes.get(0));
         List<String> images = Words.list(field.options().get(Upgradable.UPGRADE_TO));

@@ -16,7 +16,7 @@ import dev.faultline.harness.cluster.docker.Images;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
 import dev.faultline.harness.cluster.ssh.SshShell;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,8 +42,8 @@ import org.testcontainers.containers.GenericContainer;
 record AttachedContainer(GenericContainer<?> container, InspectContainerResponse info, Node node, SshShell shell) {
     static final String LOOPBACK = "127.0.0.1";
     private static final int SSH_PORT = 22;
-    private static final Duration BOOT_TIMEOUT = Timeouts.seconds(30);
-    private static final Duration PING_TIMEOUT = Timeouts.seconds(2);
+    private static final Duration BOOT_TIMEOUT = TimeoutScaling.seconds(30);
+    private static final Duration PING_TIMEOUT = TimeoutScaling.seconds(2);
     private static final String NOT_LOOPBACK = "not ( src 127.0.0.0/8 or src [::1] )";
 
     static AttachedContainer to(GenericContainer<?> container, String node, String name, Images images) {

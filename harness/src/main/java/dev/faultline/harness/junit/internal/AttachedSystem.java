@@ -4,13 +4,13 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.internal.ContainerLogReader;
 import dev.faultline.harness.cluster.internal.FollowedLog;
-import dev.faultline.harness.cluster.internal.GuestLog;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
-import dev.faultline.harness.internal.StampedLine;
-import dev.faultline.harness.internal.TimedLog;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.internal.TimestampedLogLine;
+import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.HasClock;
 import dev.faultline.harness.system.HasLeader;
@@ -80,7 +80,7 @@ public class AttachedSystem
                         && wanted.test(group)
                         && !Await.until(
                                 clock,
-                                Timeouts.seconds(15),
+                                TimeoutScaling.seconds(15),
                                 leaderApart(),
                                 () -> leader(cluster, group).isPresent())) {
                     groups.leader(group.name()); // It throws the reason.
@@ -239,9 +239,10 @@ public class AttachedSystem
     @Override
     public void copyLog(Cluster cluster, Node node, int lines, OutputStream to) throws IOException {
         // A server may log nothing during a run, and an empty file would mean that the log could not be collected.
-        StampedLine header = new StampedLine(null, "Faultline left out the lines from before this run.\n");
-        TimedLog.writeLine(to, header, StandardCharsets.UTF_8);
-        GuestLog.copy(on(node).log().withSince(baseline(node).epochSecond()), lines, to);
+        TimestampedLogLine header =
+                new TimestampedLogLine(null, "Faultline left out the lines from before this run.\n");
+        TimestampedLogWriter.writeLine(to, header, StandardCharsets.UTF_8);
+        ContainerLogReader.copy(on(node).log().withSince(baseline(node).epochSecond()), lines, to);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.faultline.harness.junit.internal;
 import dev.faultline.harness.cluster.Topology.Group;
 import dev.faultline.harness.cluster.Topology.Member;
 import dev.faultline.harness.internal.DaemonThreads;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.option.Words;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The clusters that a test has declared among its containers. Any other container is a group of its own. */
 public final class ContainerGroups {
-    private static final Duration LEADER_TIMEOUT = Timeouts.seconds(3);
+    private static final Duration LEADER_TIMEOUT = TimeoutScaling.seconds(3);
 
     private record Declared(int quorum, List<String> members) {}
 

@@ -8,7 +8,7 @@ import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.SystemUnderTest.Process;
 import dev.faultline.harness.time.Await;
@@ -37,7 +37,7 @@ record ContainerInit(Shell shell) {
     private static final String HOLD = "-60";
     private static final String START = "-61";
     private static final String RELEASE = "-62";
-    private static final Duration FORK_TIMEOUT = Timeouts.seconds(2);
+    private static final Duration FORK_TIMEOUT = TimeoutScaling.seconds(2);
 
     /** Signals process $2 if it handles signal $1, and otherwise the oldest process that listens on the ports in $3. */
     private static final String SHUT_DOWN = """

@@ -10,7 +10,7 @@ import dev.faultline.harness.fault.OtherFaults;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.net.internal.ClientProxies;
 import dev.faultline.harness.net.internal.Direction;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.HashSet;
@@ -28,7 +28,7 @@ public final class ScopedFaults {
     private final AttachedSystem system;
     private final AttachedCluster cluster;
     private final Field field;
-    private final ServiceNames names;
+    private final NodeServiceNames names;
     private final List<Active> active = new CopyOnWriteArrayList<>();
 
     /** The nodes whose container must outlive its program until the last heal. */
@@ -41,7 +41,7 @@ public final class ScopedFaults {
         this.system = system;
         this.cluster = new AttachedCluster(system);
         this.field = cluster.field();
-        this.names = new ServiceNames(system.topology);
+        this.names = new NodeServiceNames(system.topology);
         cluster.provide("", system.containers.size(), system.ports());
     }
 

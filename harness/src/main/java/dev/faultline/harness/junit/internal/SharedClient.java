@@ -5,7 +5,7 @@ import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.ApplicationLog;
+import dev.faultline.harness.system.internal.ApplicationExceptionLog;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -33,7 +33,7 @@ public final class SharedClient implements AutoCloseable {
     private final Class<?> offered;
     private final Opener opener;
     private final List<Class<?>> accepted;
-    private final ApplicationLog log = new ApplicationLog();
+    private final ApplicationExceptionLog log = new ApplicationExceptionLog();
     private volatile @Nullable Service client;
 
     /** Creates the client when the system is ready. */
@@ -93,7 +93,7 @@ public final class SharedClient implements AutoCloseable {
 
     /** The same system, except that it offers this client. The harness finds capabilities by their interfaces. */
     public SystemUnderTest system() {
-        Set<Class<?>> all = new LinkedHashSet<>(List.of(offered, ApplicationLog.Source.class));
+        Set<Class<?>> all = new LinkedHashSet<>(List.of(offered, ApplicationExceptionLog.Source.class));
         addPublicInterfaces(system.getClass(), all);
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         return (SystemUnderTest) Proxy.newProxyInstance(loader, all.toArray(Class<?>[]::new), this::invoke);
@@ -109,7 +109,7 @@ public final class SharedClient implements AutoCloseable {
 
     private @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         Class<?> owner = method.getDeclaringClass();
-        if (owner == ApplicationLog.Source.class) {
+        if (owner == ApplicationExceptionLog.Source.class) {
             return log;
         }
         // The guarantees of the system's own client say nothing about the application.

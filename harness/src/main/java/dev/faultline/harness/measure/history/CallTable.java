@@ -5,8 +5,8 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.measure.internal.ClosingLoadRange;
 import dev.faultline.harness.store.FaultFigures.Replies;
-import dev.faultline.harness.store.internal.LoadRecord.Wait;
-import dev.faultline.harness.store.internal.UnknownNode;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Wait;
+import dev.faultline.harness.store.internal.UnknownNodePlaceholder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -249,7 +249,8 @@ public final class CallTable {
     public boolean[] among(Collection<String> wanted) {
         boolean[] among = new boolean[nodes.size()];
         for (int i = 0; i < among.length; i++) {
-            among[i] = nodes.get(i).isEmpty() || UnknownNode.is(nodes.get(i)) || wanted.contains(nodes.get(i));
+            among[i] =
+                    nodes.get(i).isEmpty() || UnknownNodePlaceholder.is(nodes.get(i)) || wanted.contains(nodes.get(i));
         }
         return among;
     }

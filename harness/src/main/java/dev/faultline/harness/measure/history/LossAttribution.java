@@ -40,6 +40,6 @@ public final class LossAttribution {
 
     private Loss between(long after, long to) {
         List<Operation> lost = allLost.after(after, to).toList();
-        return new Loss(lost.size(), acked.after(after, to).count(), true, LostWrites.span(lost));
+        return new Loss(lost.size(), acked.after(after, to).count(), true, LostRegisterWrites.span(lost));
     }
 }

@@ -3,7 +3,7 @@ package dev.faultline.harness.measure.internal;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.util.List;
 
 /**
@@ -22,7 +22,7 @@ public record ClosingLoadRange(int from, int to) {
             if (event.process().isClient()) {
                 continue;
             }
-            if (event.function().equals(LoadRecord.RESUME)) {
+            if (event.function().equals(LoadWaitsRecord.RESUME)) {
                 return new ClosingLoadRange(rank, to);
             }
             if (!event.function().equals("recover")) {

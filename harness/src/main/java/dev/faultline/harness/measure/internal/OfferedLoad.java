@@ -2,8 +2,8 @@ package dev.faultline.harness.measure.internal;
 
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.option.Amounts;
-import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.DroppedRequest;
+import dev.faultline.harness.store.internal.LoadBurst;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +32,8 @@ public record OfferedLoad(Pacing pacing, List<DroppedRequest> dropped, Duration 
     }
 
     /** @param start when the first stage began */
-    public List<Burst> bursts(long start) {
-        List<Burst> all = new ArrayList<>();
+    public List<LoadBurst> bursts(long start) {
+        List<LoadBurst> all = new ArrayList<>();
         long at = start;
         for (Pacing.Stage stage : pacing.stages()) {
             long until = stage.length() == null
@@ -41,7 +41,7 @@ public record OfferedLoad(Pacing pacing, List<DroppedRequest> dropped, Duration 
                     : at + stage.length().toNanos();
             double peak = Math.max(stage.from(), stage.to());
             if (peak > pacing.last()) {
-                all.add(new Burst("the burst of " + Amounts.plain(peak) + " op/s", at, until));
+                all.add(new LoadBurst("the burst of " + Amounts.plain(peak) + " op/s", at, until));
             }
             at = until;
         }

@@ -3,7 +3,7 @@ package dev.faultline.harness.metrics.sampling;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ShellException;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -23,7 +23,7 @@ public final class NodeSampler implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSampler.class);
     private static final int SAMPLES = 4;
     /** Each sample takes one second, plus the timeouts of its commands on a slow disk. */
-    private static final Duration TIMEOUT = Timeouts.seconds(6L * SAMPLES);
+    private static final Duration TIMEOUT = TimeoutScaling.seconds(6L * SAMPLES);
 
     private final Node node;
     private final SystemUnderTest system;

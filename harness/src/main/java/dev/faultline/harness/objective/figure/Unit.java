@@ -1,6 +1,6 @@
 package dev.faultline.harness.objective.figure;
 
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.function.Function;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 @SuppressWarnings("ImmutableEnumChecker") // The parsers have no state.
 public enum Unit {
     /** A bound needs its unit, because {@code p99<500} could mean seconds or milliseconds. */
-    DURATION(OptionValues::duration, "a duration with its unit, such as 300ms, 10s or 2m") {
+    DURATION(OptionValueParser::duration, "a duration with its unit, such as 300ms, 10s or 2m") {
         @Override
         public String print(double nanos) {
             if (Double.isInfinite(nanos)) {

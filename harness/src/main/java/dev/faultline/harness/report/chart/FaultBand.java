@@ -1,7 +1,7 @@
 package dev.faultline.harness.report.chart;
 
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.ProcessEffect;
@@ -30,7 +30,7 @@ record FaultBand(
         List<Effect> effects) {
     record Effect(List<String> nodes, Bar bar) {}
 
-    static FaultBand of(RunData run, FaultSpan span) {
+    static FaultBand of(ReportInput run, FaultSpan span) {
         Window fault = span.fault();
         List<String> linked =
                 fault.links().stream().flatMap(List::stream).distinct().toList();

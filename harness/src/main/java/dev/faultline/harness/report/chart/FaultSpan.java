@@ -1,6 +1,6 @@
 package dev.faultline.harness.report.chart;
 
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.internal.RefusedEvictions;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record FaultSpan(FaultsRecord.Window fault, String id, long from, long to, long provedFrom, long provedTo) {
 
-    public static List<FaultSpan> of(RunData run) {
+    public static List<FaultSpan> of(ReportInput run) {
         long end = run.end();
         List<FaultSpan> spans = new ArrayList<>();
         for (FaultsRecord.Window fault : run.faults().faults()) {
@@ -40,7 +40,7 @@ public record FaultSpan(FaultsRecord.Window fault, String id, long from, long to
     }
 
     public boolean proved() {
-        return RunData.proved(fault);
+        return ReportInput.proved(fault);
     }
 
     public boolean covers(long nanos) {

@@ -4,7 +4,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.NodeSamples.Points;
 import dev.faultline.harness.report.stored.PrometheusData;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.RateFigures;
@@ -29,7 +29,7 @@ final class LineCharts {
 
     private static final double NODE_GAP_SECONDS = 3.5;
 
-    private final RunData run;
+    private final ReportInput run;
     private final int steps;
     private final long step;
     private final List<Chart> charts = new ArrayList<>();
@@ -41,7 +41,7 @@ final class LineCharts {
      */
     record Chart(String name, String unit, String note, double gap, boolean byNode, List<Series> series) {}
 
-    LineCharts(RunData run, long end) {
+    LineCharts(ReportInput run, long end) {
         this.run = run;
         // Many nodes get coarser lines, which keeps the page small.
         this.steps = run.nodes().size() > NODES_MAX / 2 ? 120 : 240;

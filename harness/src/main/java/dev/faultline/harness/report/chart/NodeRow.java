@@ -1,10 +1,10 @@
 package dev.faultline.harness.report.chart;
 
 import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.RoleSpan;
-import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.RoleChange;
-import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.ReplicaRequestCount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -23,12 +23,12 @@ record NodeRow(
 
     private static final int STEPS_MAX = 2_000;
 
-    static NodeRow of(RunData run, String node, long end) {
+    static NodeRow of(ReportInput run, String node, long end) {
         return new NodeRow(
                 Shown.plainly(node), Shown.plainly(run.name(node, 40)), roles(run, node), received(run, node, end));
     }
 
-    private static List<Bar> roles(RunData run, String node) {
+    private static List<Bar> roles(ReportInput run, String node) {
         List<RoleSpan> all = RoleSpan.of(run, node);
         if (all.isEmpty()) {
             return run.faults().faults().stream()
@@ -59,12 +59,12 @@ record NodeRow(
         };
     }
 
-    private static @Nullable Series received(RunData run, String node, long end) {
-        List<RequestCount> counts = run.observed().requests(node);
+    private static @Nullable Series received(ReportInput run, String node, long end) {
+        List<ReplicaRequestCount> counts = run.observed().requests(node);
         if (counts.isEmpty()) {
             return null;
         }
-        long step = RequestCount.STEP_NANOS * (end / RequestCount.STEP_NANOS / STEPS_MAX + 1);
+        long step = ReplicaRequestCount.STEP_NANOS * (end / ReplicaRequestCount.STEP_NANOS / STEPS_MAX + 1);
         double[] sums = new double[(int) (end / step) + 1];
         counts.stream()
                 .filter(count -> count.at() >= 0 && count.at() <= end)

@@ -3,8 +3,8 @@ package dev.faultline.harness.report.chart;
 import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.Calls;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.CallColumns;
+import dev.faultline.harness.report.stored.ReportInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,8 +60,8 @@ record PackedOperations(
      * @param wrong the history indexes of the operations in violations
      * @param space the characters that the chunks may take
      */
-    static PackedOperations of(RunData run, Set<Long> wrong, long space) {
-        Calls calls = run.calls();
+    static PackedOperations of(ReportInput run, Set<Long> wrong, long space) {
+        CallColumns calls = run.calls();
         long tickNanos = calls.size() <= EXACT_MAX ? 1_000 : 100_000;
         String columns = columns(run, wrong, tickNanos);
         List<Integer> order = chunksByInterest(run, wrong);
@@ -89,8 +89,8 @@ record PackedOperations(
                 chunks);
     }
 
-    private static String columns(RunData run, Set<Long> wrong, long tickNanos) {
-        Calls calls = run.calls();
+    private static String columns(ReportInput run, Set<Long> wrong, long tickNanos) {
+        CallColumns calls = run.calls();
         int[] rows = calls.nodes().stream().mapToInt(run.nodes()::indexOf).toArray();
         IntFunction<ReplyCategory> replies = run.replies();
         IntPredicate local = run.servedLocally();
@@ -115,7 +115,8 @@ record PackedOperations(
     }
 
     /** @param rising whether to write differences; a value below an earlier one is then raised to it */
-    private static void writeColumn(ByteArrayOutputStream out, Calls calls, boolean rising, IntToLongFunction column) {
+    private static void writeColumn(
+            ByteArrayOutputStream out, CallColumns calls, boolean rising, IntToLongFunction column) {
         long base = 0;
         for (int i = 0; i < calls.size(); i++) {
             long value = Math.max(0, column.applyAsLong(i) - base);
@@ -127,8 +128,8 @@ record PackedOperations(
         }
     }
 
-    private static List<Integer> chunksByInterest(RunData run, Set<Long> wrong) {
-        Calls calls = run.calls();
+    private static List<Integer> chunksByInterest(ReportInput run, Set<Long> wrong) {
+        CallColumns calls = run.calls();
         long[] distances = new long[(calls.size() + CHUNK_SIZE - 1) / CHUNK_SIZE];
         Arrays.setAll(distances, number -> {
             long middle = calls.invokedAt(Math.min(calls.size() - 1, number * CHUNK_SIZE + CHUNK_SIZE / 2));
@@ -146,7 +147,7 @@ record PackedOperations(
                 .toList();
     }
 
-    private static String chunk(Calls calls, int number) {
+    private static String chunk(CallColumns calls, int number) {
         List<Call> part = IntStream.range(number * CHUNK_SIZE, Math.min(calls.size(), (number + 1) * CHUNK_SIZE))
                 .mapToObj(calls::at)
                 .toList();

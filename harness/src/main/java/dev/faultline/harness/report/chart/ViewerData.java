@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.CitedRequest;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.report.trace.SequenceDiagram;
 import dev.faultline.harness.report.violation.ViolationView;
@@ -35,7 +35,7 @@ public final class ViewerData {
     private ViewerData() {}
 
     /** Returns JSON that is safe inside a script element. */
-    public static String of(RunData run, ViolationView why) {
+    public static String of(ReportInput run, ViolationView why) {
         // A final check can find its violation after the history has ended.
         long end = why.markers().stream()
                 .mapToLong(ViolationView.Marker::at)
@@ -67,7 +67,7 @@ public final class ViewerData {
                                 seconds(marker.from()),
                                 seconds(marker.to())))
                         .toList());
-        data.put("rows", new BarRows(run, end).rows());
+        data.put("rows", new TimelineBarRows(run, end).rows());
         data.put("charts", new LineCharts(run, end).charts());
         data.put("trace", trace == null ? null : SequenceDiagram.of(trace));
         data.put("requests", requests(run));
@@ -75,7 +75,7 @@ public final class ViewerData {
         return json(data);
     }
 
-    private static Map<Long, String> requests(RunData run) {
+    private static Map<Long, String> requests(ReportInput run) {
         Map<Long, String> requests = new TreeMap<>();
         for (CitedRequest request : run.excerpt().requests()) {
             ReplyLog.Entry sent = request.sent();

@@ -5,10 +5,10 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.KeyValues;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.BackupFigures;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 
 /** When the backup was taken, the proof that the data was gone, and how far the restored state is behind. */
-public record BackupBlock(BackupFigures backup, ServiceNames names) {
+public record BackupBlock(BackupFigures backup, NodeServiceNames names) {
     public void draw(Html html) {
         BackupFigures.Loss loss = backup.loss();
         Long time = backup.restoreTime();

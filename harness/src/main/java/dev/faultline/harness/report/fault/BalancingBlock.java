@@ -5,13 +5,13 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.BalancingFigures;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Each replica's share of a balancer's requests, and how the balancer reacted to the loss of a replica. */
-public record BalancingBlock(List<BalancingFigures> groups, ServiceNames names) {
+public record BalancingBlock(List<BalancingFigures> groups, NodeServiceNames names) {
 
     public void draw(Html html) {
         html.open("section", "id", "balancing").leaf("h2", "Load balancing");

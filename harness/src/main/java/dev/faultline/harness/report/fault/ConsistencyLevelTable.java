@@ -5,7 +5,7 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.FaultFigures.Replies;
 import dev.faultline.harness.store.LevelFigures;
@@ -33,7 +33,7 @@ public final class ConsistencyLevelTable {
     /** Whether the workload's model was checked for each level. */
     private final boolean checked;
 
-    public ConsistencyLevelTable(RunData run) {
+    public ConsistencyLevelTable(ReportInput run) {
         this.levels = run.metrics().levels();
         AvailabilityFigures figures = run.metrics().availability();
         this.availability = figures == null ? Map.of() : figures.levels();

@@ -3,7 +3,7 @@ package dev.faultline.harness.report.fault;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.CrashPoints;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The faults of the first start, and the file calls at which a trap could be set. */
-record CrashPointTable(RunData run) {
+record CrashPointTable(ReportInput run) {
     private static final int POINTS_MAX = 100;
 
     void draw(Html html) {

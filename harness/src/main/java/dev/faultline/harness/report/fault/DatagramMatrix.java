@@ -3,7 +3,7 @@ package dev.faultline.harness.report.fault;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultsRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param datagrams from {@code "n1->n2"} to {@code {before: [arrived, sent], during: [...], after: [...]}}
  */
-record DatagramMatrix(FaultsRecord.Window fault, Map<?, ?> datagrams, RunData run) {
+record DatagramMatrix(FaultsRecord.Window fault, Map<?, ?> datagrams, ReportInput run) {
     private static final int NODES_MAX = 16;
 
     void draw(Html html) {

@@ -5,7 +5,7 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.ElectionFigures;
 import dev.faultline.harness.store.ElectionFigures.OfFault;
 import dev.faultline.harness.store.FaultFigures;
@@ -26,10 +26,10 @@ final class ElectionTable {
             "#availability",
             "#false suspicions");
 
-    private final RunData run;
+    private final ReportInput run;
     private final @Nullable ElectionFigures elections;
 
-    ElectionTable(RunData run) {
+    ElectionTable(ReportInput run) {
         this.run = run;
         this.elections = run.metrics().elections();
     }

@@ -5,14 +5,14 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultsRecord;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** A card for each fault: what it did, how clients fared, and the measurements that prove it. */
-public record FaultCards(RunData run, List<FaultSpan> faults) {
+public record FaultCards(ReportInput run, List<FaultSpan> faults) {
     private static final int FAULTS_MAX = 60;
     private static final int LATER_UNPROVED_MAX = 10;
 
@@ -45,7 +45,7 @@ public record FaultCards(RunData run, List<FaultSpan> faults) {
                                 .filter(f -> !f.proved())
                                 .limit(LATER_UNPROVED_MAX))
                 .toList();
-        ProofMeasurements measurements = new ProofMeasurements(run);
+        ProofMeasurementView measurements = new ProofMeasurementView(run);
         shown.forEach(span -> card(html, span, measurements));
         if (faults.size() > FAULTS_MAX) {
             VerdictProse.note(
@@ -59,7 +59,7 @@ public record FaultCards(RunData run, List<FaultSpan> faults) {
         html.close();
     }
 
-    private void card(Html html, FaultSpan span, ProofMeasurements measurements) {
+    private void card(Html html, FaultSpan span, ProofMeasurementView measurements) {
         FaultsRecord.Window fault = span.fault();
         FaultsRecord.Proof proof = fault.proof();
         html.open("div", "id", span.id(), "class", "fault-card", "data-faults", fault.name())

@@ -2,8 +2,8 @@ package dev.faultline.harness.report.fault;
 
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.report.chart.FaultSpan;
-import dev.faultline.harness.report.stored.Calls;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.CallColumns;
+import dev.faultline.harness.report.stored.ReportInput;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
@@ -15,8 +15,8 @@ import java.util.function.IntPredicate;
  * @param reads how many of the successful calls were reads
  */
 public record FaultImpact(long[] byOutcome, long waiting, long reads) {
-    public static FaultImpact of(RunData run, FaultSpan span) {
-        Calls calls = run.calls();
+    public static FaultImpact of(ReportInput run, FaultSpan span) {
+        CallColumns calls = run.calls();
         long[] byOutcome = new long[Outcome.values().length];
         long waiting = 0;
         long reads = 0;

@@ -8,7 +8,7 @@ import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.internal.FaultEpisode;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import java.util.List;
 
 /** Which faults were active at the same time, and which nodes they left in a majority. */
@@ -16,9 +16,9 @@ final class FaultOverlapTable {
     private static final int ROWS_MAX = 60;
 
     private final List<Segment> overlaps;
-    private final ServiceNames names;
+    private final NodeServiceNames names;
 
-    FaultOverlapTable(List<FaultSpan> faults, ServiceNames names) {
+    FaultOverlapTable(List<FaultSpan> faults, NodeServiceNames names) {
         this.names = names;
         this.overlaps = FaultEpisode.of(faults.stream().map(FaultSpan::fault).toList()).stream()
                 .flatMap(episode -> episode.segments().stream())

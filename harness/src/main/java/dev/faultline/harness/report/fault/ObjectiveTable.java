@@ -5,12 +5,12 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictBadge;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.MetricsRecord.Outcome;
 import java.util.List;
 
 /** Lists the objectives with their measured values. */
-public record ObjectiveTable(RunData run) {
+public record ObjectiveTable(ReportInput run) {
     private static final int ROWS_MAX = 20;
     private static final int SENTENCE_CHARS = 300;
 

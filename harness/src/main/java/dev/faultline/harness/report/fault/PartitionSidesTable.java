@@ -5,7 +5,7 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Recovered;
 import dev.faultline.harness.store.FaultFigures.Replies;
@@ -29,10 +29,10 @@ final class PartitionSidesTable {
     private static final int NODES_CHARS = 80;
     private static final List<String> COUNTS = List.of("sent", "served", "refused", "unknown");
 
-    private final RunData run;
+    private final ReportInput run;
     private final List<FaultSpan> partitions;
 
-    PartitionSidesTable(RunData run, List<FaultSpan> faults) {
+    PartitionSidesTable(ReportInput run, List<FaultSpan> faults) {
         this.run = run;
         this.partitions =
                 faults.stream().filter(fault -> !sides(fault).isEmpty()).toList();

@@ -6,7 +6,7 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultFigures;
 import dev.faultline.harness.store.FaultFigures.Failover;
 import dev.faultline.harness.store.FaultFigures.Loss;
@@ -41,14 +41,14 @@ public final class RecoveryBlock {
             "#failed requests",
             "#lost writes");
 
-    private final RunData run;
+    private final ReportInput run;
     private final List<FaultSpan> faults;
     private final List<FaultEpisode> episodes;
 
     /** Whether the system may have leaders. Leadership is not monitored in a leaderless system. */
     private final boolean led;
 
-    public RecoveryBlock(RunData run, List<FaultSpan> faults) {
+    public RecoveryBlock(ReportInput run, List<FaultSpan> faults) {
         this.run = run;
         this.faults = faults;
         this.episodes = FaultEpisode.of(faults.stream().map(FaultSpan::fault).toList());
@@ -90,7 +90,7 @@ public final class RecoveryBlock {
     }
 
     /** The first health check follows the load, so clients may have seen the recovery earlier. */
-    private static long took(RunData run, long seen) {
+    private static long took(ReportInput run, long seen) {
         Double seconds = run.metrics().recoverySeconds();
         return seconds == null ? seen : Math.round(seconds * 1e9);
     }

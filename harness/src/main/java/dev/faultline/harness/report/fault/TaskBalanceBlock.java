@@ -6,7 +6,7 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.LoadFigures;
 import dev.faultline.harness.store.LoadFigures.Takeover;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Shows how evenly the nodes shared the submitted tasks, and how soon a failed node's tasks were taken over. */
-public record TaskBalanceBlock(RunData run, List<FaultSpan> faults, LoadFigures load) {
+public record TaskBalanceBlock(ReportInput run, List<FaultSpan> faults, LoadFigures load) {
     private static final int NODES_MAX = 100;
     private static final int TAKEOVERS_MAX = 60;
     private static final int NODE_CHARS = 20;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param served whether the page comes from the server, which also offers each run as a zip file
  */
 record IndexPage(
-        String title, @Nullable TestGrid tests, List<IndexedRun> pinned, List<IndexedRun> rest, boolean served) {
+        String title, @Nullable TestHistoryGrid tests, List<IndexedRun> pinned, List<IndexedRun> rest, boolean served) {
 
     private static final String[] FROM_DISK = {"lang", "en"};
     private static final String[] SERVED = {"lang", "en", "data-served", ""};
@@ -37,7 +37,7 @@ record IndexPage(
     Html draw(@Nullable List<IndexedRun> all, List<Other> others, String footer) {
         List<IndexedRun> here = new ArrayList<>(pinned);
         here.addAll(rest);
-        Filters filters = new Filters(here);
+        FilterControls filters = new FilterControls(here);
         String script = PageHead.resource("index.js");
         Html html = new Html().verbatim("<!DOCTYPE html>\n").open("html", served ? SERVED : FROM_DISK);
         String styles = PictureAssets.theme() + PageHead.resource("index.css") + filters.style();
@@ -94,7 +94,7 @@ record IndexPage(
         return some ? " (" + Figures.count(count - surprises) + " expected)" : "";
     }
 
-    private void table(Html html, Filters filters, long unexpected) {
+    private void table(Html html, FilterControls filters, long unexpected) {
         html.open("div", "class", "card scroll");
         html.open("table", "class", "stackable runs", "id", "runs")
                 .open("thead")
@@ -116,7 +116,7 @@ record IndexPage(
         html.close().close();
     }
 
-    private static void body(Html html, Filters filters, String id, String name, List<IndexedRun> runs) {
+    private static void body(Html html, FilterControls filters, String id, String name, List<IndexedRun> runs) {
         html.open("tbody", "id", id);
         if (!name.isEmpty()) {
             html.open("tr", "class", "group")

@@ -26,7 +26,7 @@ final class IndexRow {
 
     private IndexRow() {}
 
-    static Html of(IndexedRun run, Filters filters) {
+    static Html of(IndexedRun run, FilterControls filters) {
         Html html = new Html();
         html.open("tr", "class", "r " + filters.classes(run));
         html.open("td", "data-l", "verdict", "class", "vd");

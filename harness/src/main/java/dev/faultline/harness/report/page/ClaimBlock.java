@@ -6,7 +6,7 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.VerdictBadge;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.ClaimRecord.State;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The verdict's claims, each with its evidence or with what it lacks. Runs of release 0.5 and older have none. */
-record ClaimBlock(RunData run, List<FaultSpan> faults) {
+record ClaimBlock(ReportInput run, List<FaultSpan> faults) {
     private static final int PERIODS_MAX = 100;
 
     /** By a claim's code. */

@@ -6,14 +6,14 @@ import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.fault.FaultImpact;
 import dev.faultline.harness.report.parts.VerdictBadge;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.VerdictRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** For a run without a violation, shows what was checked and how much load each fault met. */
-record CoverageBlock(RunData run, List<FaultSpan> faults) {
+record CoverageBlock(ReportInput run, List<FaultSpan> faults) {
     private static final int FAULTS_MAX = 20;
 
     /** What the checks of every run look for; the workload's checker explains itself. */

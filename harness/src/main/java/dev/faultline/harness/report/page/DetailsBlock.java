@@ -8,8 +8,8 @@ import dev.faultline.harness.report.parts.KeyValues;
 import dev.faultline.harness.report.parts.VerdictBadge;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.Call;
-import dev.faultline.harness.report.stored.Calls;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.CallColumns;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** The details section. Each part is collapsed, with its main fact in the summary line. */
-record DetailsBlock(RunData run) {
+record DetailsBlock(ReportInput run) {
     private static final int KEYS_MAX = 100;
 
     void draw(Html html) {
@@ -49,7 +49,7 @@ record DetailsBlock(RunData run) {
     }
 
     private void keys(Html html) {
-        Calls calls = run.calls();
+        CallColumns calls = run.calls();
         int keys = calls.keys().size();
         if (keys == 0) {
             return;
@@ -209,7 +209,7 @@ record DetailsBlock(RunData run) {
 
     private void captures(Html html) {
         List<String> files = run.files().stream()
-                .map(RunData.StoredFile::name)
+                .map(ReportInput.StoredFile::name)
                 .filter(name -> name.matches("captures/[\\w.-]+\\.(pcap|tar\\.gz)"))
                 .toList();
         if (!files.isEmpty()) {

@@ -5,7 +5,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.KeyValues;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.Calls;
+import dev.faultline.harness.report.stored.CallColumns;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ final class ErrorCounts {
     private final Map<String, long[]> byKind = new LinkedHashMap<>();
     private final Map<String, String> examples = new HashMap<>();
 
-    ErrorCounts(Calls calls) {
+    ErrorCounts(CallColumns calls) {
         List<String> kinds = calls.errors().stream()
                 .map(error -> error.replaceAll("[0-9]+", "#"))
                 .toList();

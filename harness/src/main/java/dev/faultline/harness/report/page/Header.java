@@ -5,7 +5,7 @@ import dev.faultline.harness.objective.internal.summary.KeyMetric;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RateFigures;
 import dev.faultline.harness.store.TestRecord;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The top of the report: the verdict, the test's name, one sentence, the measured key metrics, and warnings. */
-record Header(RunData run) {
+record Header(ReportInput run) {
     /** About two lines. The first tab has the whole sentence. */
     private static final int SENTENCE_CHARS = 200;
 

@@ -1,6 +1,6 @@
 package dev.faultline.harness.report.page;
 
-import dev.faultline.harness.internal.LogText.Level;
+import dev.faultline.harness.internal.LogLineClassifier.Level;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
@@ -9,7 +9,7 @@ import dev.faultline.harness.report.chart.ViewerData;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.LogLine;
 import dev.faultline.harness.report.stored.LogLine.Mark;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.violation.ViolationView;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * Shows the chosen log lines, merged by time with the faults and violations, and links to the files. Each line lists in
  * {@code data-in} the viewer's filters that it passes, and the operations that it names.
  */
-record LogBlock(RunData run, List<FaultSpan> faults, List<ViolationView.Marker> violations) {
+record LogBlock(ReportInput run, List<FaultSpan> faults, List<ViolationView.Marker> violations) {
     private static final int FAULTS_MAX = 60;
     private static final int FILES_MAX = 100;
     private static final int OPEN_LINES = 6;
@@ -145,10 +145,10 @@ record LogBlock(RunData run, List<FaultSpan> faults, List<ViolationView.Marker> 
     }
 
     private void files(Html html) {
-        List<RunData.StoredFile> files = run.excerpt().files();
+        List<ReportInput.StoredFile> files = run.excerpt().files();
         if (!files.isEmpty()) {
             html.open("p", "class", "q small files").text("Full logs: ");
-            for (RunData.StoredFile file : files.subList(0, Math.min(FILES_MAX, files.size()))) {
+            for (ReportInput.StoredFile file : files.subList(0, Math.min(FILES_MAX, files.size()))) {
                 html.leaf("a", file.name(), "href", link(file.name())).text(" ");
             }
             html.text(files.size() > FILES_MAX ? "and " + (files.size() - FILES_MAX) + " more" : "")

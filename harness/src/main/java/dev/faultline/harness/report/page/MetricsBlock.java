@@ -8,15 +8,15 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.fault.ObjectiveTable;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.Calls;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.CallColumns;
+import dev.faultline.harness.report.stored.ReportInput;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** The figures of the whole run: the key metrics, the objectives, the replies and the latencies. */
-record MetricsBlock(RunData run) {
+record MetricsBlock(ReportInput run) {
     void draw(Html html) {
         html.open("section", "id", "metrics").leaf("h2", "The whole run").open("dl", "class", "tiles");
         for (KeyMetric metric : KeyMetric.of(run.metrics(), run.faults(), run.verdict())) {
@@ -42,7 +42,7 @@ record MetricsBlock(RunData run) {
     }
 
     private void replies(Html html) {
-        Calls calls = run.calls();
+        CallColumns calls = run.calls();
         IntFunction<ReplyCategory> replies = run.replies();
         List<String> names =
                 Stream.concat(calls.functions().stream(), Stream.of("all")).toList();

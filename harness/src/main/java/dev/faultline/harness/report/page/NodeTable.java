@@ -5,13 +5,13 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.Table;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.NodeSamples;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.NodeMetric;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import java.util.List;
 
 /** Shows the mean and maximum of each sampled metric by node. */
-record NodeTable(RunData run) {
+record NodeTable(ReportInput run) {
     private static final int NODES_MAX = 12;
 
     void draw(Html html) {
@@ -35,7 +35,7 @@ record NodeTable(RunData run) {
 
     /** Which service each node runs. The stored files use the names of the nodes. */
     void services(Html html) {
-        ServiceNames names = run.names();
+        NodeServiceNames names = run.names();
         html.open("div", "class", "scroll");
         Table table = new Table(html, "nt", List.of("service", "node", "group", "zone"));
         table.fill(names.nodes().stream()

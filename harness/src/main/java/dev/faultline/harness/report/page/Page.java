@@ -13,7 +13,7 @@ import dev.faultline.harness.report.fault.TaskBalanceBlock;
 import dev.faultline.harness.report.parts.Block;
 import dev.faultline.harness.report.parts.PageHead;
 import dev.faultline.harness.report.parts.VerdictBadge;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.trace.TraceBlock;
 import dev.faultline.harness.report.violation.ViolationView;
 import dev.faultline.harness.store.MetricsRecord;
@@ -28,18 +28,18 @@ import java.util.Optional;
  */
 public final class Page {
 
-    private final RunData run;
+    private final ReportInput run;
     private final ViolationView why;
     private final List<FaultSpan> faults;
     private final Html html = new Html();
 
-    private Page(RunData run) {
+    private Page(ReportInput run) {
         this.run = run;
         this.why = ViolationView.of(run);
         this.faults = FaultSpan.of(run);
     }
 
-    public static String render(RunData run) {
+    public static String render(ReportInput run) {
         return new Page(run).finished();
     }
 
@@ -49,7 +49,7 @@ public final class Page {
      * @param state a word in place of the verdict
      * @param status draws the first tab
      */
-    public static String renderRunning(RunData run, String state, String sentence, Block.Drawing status) {
+    public static String renderRunning(ReportInput run, String state, String sentence, Block.Drawing status) {
         Page page = new Page(run);
         page.begin(
                 state,
@@ -74,7 +74,11 @@ public final class Page {
                 PageHead.icon(sign),
                 sign.name().toLowerCase(Locale.ROOT),
                 into -> new Header(run)
-                        .draw(into, sign.text(), why.isEmpty() ? new Summary(run).result() : why.headline(), true));
+                        .draw(
+                                into,
+                                sign.text(),
+                                why.isEmpty() ? new SummarySentences(run).result() : why.headline(),
+                                true));
         ClaimBlock claims = new ClaimBlock(run, faults);
         openPane("why", "Why");
         html.add(new Block("why", "Why", new WhyBlock(run, why, faults)::draw).draw())
@@ -85,7 +89,7 @@ public final class Page {
                 "Reproduce",
                 List.of(
                         new Block("reproduce", "Reproduce", new ReproduceBlock(run)::draw),
-                        new Block("about", "About this run", new AboutRun(run)::draw),
+                        new Block("about", "About this run", new RunFactsBlock(run)::draw),
                         new Block("all", "Details", new DetailsBlock(run)::draw)));
         if (!why.isEmpty()) {
             claims.drawSummary(html);

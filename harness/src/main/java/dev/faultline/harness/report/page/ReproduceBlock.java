@@ -2,12 +2,12 @@ package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.report.Command;
 import dev.faultline.harness.report.Html;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.RecordedVariables;
 import java.util.Objects;
 
 /** The commands that repeat the run, vary it, or check its files again. */
-record ReproduceBlock(RunData run) {
+record ReproduceBlock(ReportInput run) {
     /** The load of a schedule is not extended, so its time limit must cover the faults for which this load was. */
     private String withTimeForEveryFault(String command) {
         double limit = run.test().timeLimitSeconds();

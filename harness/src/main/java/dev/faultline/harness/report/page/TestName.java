@@ -3,7 +3,7 @@ package dev.faultline.harness.report.page;
 import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.RunLabel;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ public final class TestName {
     private TestName() {}
 
     /** A test without a name goes by its system and workload. */
-    static String of(RunData run) {
+    static String of(ReportInput run) {
         return run.optionalFile(RunLabel::file, RunLabel.class)
                 .flatMap(TestName::given)
                 .orElseGet(

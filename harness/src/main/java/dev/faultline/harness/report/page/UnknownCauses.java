@@ -1,7 +1,7 @@
 package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.report.Command;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,7 +11,7 @@ final class UnknownCauses {
     private UnknownCauses() {}
 
     /** A verdict that an older release stored has no causes, and checking the run again finds them. */
-    static List<Reason> of(RunData run) {
+    static List<Reason> of(ReportInput run) {
         if (!run.verdict().causes().isEmpty()) {
             return run.verdict().causes();
         }

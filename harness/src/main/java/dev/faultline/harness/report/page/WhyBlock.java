@@ -5,10 +5,10 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.chart.FaultSpan;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.violation.ViolationView;
 import dev.faultline.harness.store.VerdictRecord.Reason;
-import dev.faultline.harness.store.internal.VerdictLines;
+import dev.faultline.harness.store.internal.VerdictDetailLines;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first tab. A violation opens on its picture. Any other run opens on its claims, beside its limits or its remedies. */
-record WhyBlock(RunData run, ViolationView why, List<FaultSpan> faults) {
+record WhyBlock(ReportInput run, ViolationView why, List<FaultSpan> faults) {
     private static final int CAUSES_MAX = 20;
 
     void draw(Html html) {
@@ -48,7 +48,7 @@ record WhyBlock(RunData run, ViolationView why, List<FaultSpan> faults) {
             html.leaf("h2", "In the checkers’ words").open("ul", "class", "notes q");
             Stream.of(
                             List.of(run.verdict().sentence()),
-                            VerdictLines.leads(run.verdict()),
+                            VerdictDetailLines.leads(run.verdict()),
                             run.verdict().story())
                     .flatMap(List::stream)
                     .forEach(line -> html.leaf("li", Shown.cut(VerdictProse.sentence(line), 800)));
@@ -71,7 +71,7 @@ record WhyBlock(RunData run, ViolationView why, List<FaultSpan> faults) {
                 .collect(Collectors.groupingBy(Reason::remedy, LinkedHashMap::new, Collectors.toList()));
         byRemedy.forEach((remedy, group) -> {
             html.open("li");
-            Summary.title(group.get(0)).ifPresent(title -> html.leaf("b", VerdictProse.sentence(title)));
+            SummarySentences.title(group.get(0)).ifPresent(title -> html.leaf("b", VerdictProse.sentence(title)));
             group.forEach(
                     cause -> html.leaf("p", Shown.cut(VerdictProse.sentence(cause.sentence()), 800), "class", "q"));
             html.open("p", remedy.equals(causes.get(0).remedy()) ? new String[] {"id", "advice"} : new String[0]);

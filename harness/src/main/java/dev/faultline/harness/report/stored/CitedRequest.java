@@ -19,7 +19,7 @@ public record CitedRequest(Call call, ReplyLog.Entry sent, List<LogLine> lines) 
     private static final int REQUESTS_MAX = 40;
 
     /** The cited operations, still without log lines. */
-    static List<CitedRequest> of(RunData run, RunFolder folder) {
+    static List<CitedRequest> of(ReportInput run, RunFolder folder) {
         if (run.verdict().violations().isEmpty()) {
             return List.of();
         }

@@ -1,6 +1,6 @@
 package dev.faultline.harness.report.stored;
 
-import dev.faultline.harness.internal.LogText.Level;
+import dev.faultline.harness.internal.LogLineClassifier.Level;
 import java.util.Set;
 
 /**

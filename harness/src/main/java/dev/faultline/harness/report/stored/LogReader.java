@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.internal.LineSplitter;
-import dev.faultline.harness.internal.LogText;
-import dev.faultline.harness.internal.LogText.Level;
-import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.internal.LogLineClassifier;
+import dev.faultline.harness.internal.LogLineClassifier.Level;
+import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.report.stored.LogLine.Mark;
 import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class LogReader {
     private long lines;
     private long skipped;
 
-    private LogReader(RunData run, String file, String source, LogSelection selection) {
+    private LogReader(ReportInput run, String file, String source, LogSelection selection) {
         this.file = file;
         this.source = source;
         this.selection = selection;
@@ -64,11 +64,11 @@ final class LogReader {
     }
 
     /** @param unreadable receives each log that could not be read to its end */
-    static RunData.Excerpt read(RunData run, RunFolder folder, BiConsumer<Path, Exception> unreadable) {
+    static ReportInput.Excerpt read(ReportInput run, RunFolder folder, BiConsumer<Path, Exception> unreadable) {
         LogSelection selection = new LogSelection(run, CitedRequest.of(run, folder));
-        List<RunData.StoredFile> logs = new ArrayList<>();
+        List<ReportInput.StoredFile> logs = new ArrayList<>();
         long total = 0;
-        for (RunData.StoredFile stored : run.files()) {
+        for (ReportInput.StoredFile stored : run.files()) {
             Path path = folder.path().resolve(stored.name());
             Optional<String> source = path.equals(folder.log()) ? Optional.of(LogLine.HARNESS) : source(stored.name());
             if (source.isPresent() && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -89,19 +89,19 @@ final class LogReader {
     /** The node, service or pod that wrote a file of the run; empty unless the file is a log. */
     static Optional<String> source(String file) {
         String[] names = file.replaceFirst("^restore/", "").split("/", -1);
-        return TimedLog.DIRECTORIES.contains(names[0]) && (names.length > 2 || file.endsWith(".log"))
+        return TimestampedLogWriter.DIRECTORIES.contains(names[0]) && (names.length > 2 || file.endsWith(".log"))
                 ? Optional.of(names[1].replaceFirst("\\.log$", ""))
                 : Optional.empty();
     }
 
     /** The beginnings of the lines that the verdict quotes. The check for fatal messages decodes them as ISO 8859-1. */
-    private static List<String> quotes(RunData run) {
+    private static List<String> quotes(ReportInput run) {
         return run.verdict().findings().stream()
                 .flatMap(found -> found.details().get(LogPatterns.MESSAGES) instanceof List<?> messages
                         ? messages.stream().map(String::valueOf)
                         : Stream.<String>empty())
                 .flatMap(quote -> Stream.of(quote, new String(quote.getBytes(ISO_8859_1), UTF_8)))
-                .map(quote -> LogText.withoutColors(quote).strip())
+                .map(quote -> LogLineClassifier.withoutColors(quote).strip())
                 .map(quote -> quote.substring(0, Math.min(200, quote.length())))
                 .filter(quote -> !quote.isEmpty())
                 .distinct()
@@ -110,12 +110,12 @@ final class LogReader {
 
     /** Passes on each line of a log, with its recorded time if there is one. */
     static void eachLine(Path log, BiConsumer<String, @Nullable String> action) throws IOException {
-        Optional<Path> timesFile = TimedLog.timesOf(log).filter(Files::isRegularFile);
+        Optional<Path> timesFile = TimestampedLogWriter.timesOf(log).filter(Files::isRegularFile);
         try (Stream<String> recorded =
                 timesFile.isPresent() ? Files.lines(timesFile.get(), ISO_8859_1) : Stream.empty()) {
             Iterator<String> times = recorded.iterator();
-            LineSplitter splitter = new LineSplitter(
-                    line -> action.accept(LogText.withoutColors(line), times.hasNext() ? times.next() : null));
+            LineSplitter splitter = new LineSplitter(line ->
+                    action.accept(LogLineClassifier.withoutColors(line), times.hasNext() ? times.next() : null));
             Files.copy(log, splitter);
             splitter.finish();
         }
@@ -123,7 +123,7 @@ final class LogReader {
 
     private void add(String line, @Nullable String recorded) {
         lines++;
-        boolean frame = line.isBlank() || LogText.isFrame(line);
+        boolean frame = line.isBlank() || LogLineClassifier.isFrame(line);
         long at = clock.next(frame ? "" : line, recorded);
         if (entry != null && entry.isContinuedBy(line, frame, at)) {
             entry.append(line, frame);
@@ -191,8 +191,8 @@ final class LogReader {
         Entry(String line, String shown, long at) {
             this.at = at;
             text = new StringBuilder(shown);
-            words = LogText.words(line);
-            level = LogText.level(words);
+            words = LogLineClassifier.words(line);
+            level = LogLineClassifier.level(words);
             awaitsException = level != Level.INFO
                     && (line.startsWith("Traceback") || !EXCEPTION.matcher(line).lookingAt());
             if (clock.isEstimated()) {
@@ -211,7 +211,7 @@ final class LogReader {
         void append(String line, boolean frame) {
             text.append('\n').append(line);
             if (!frame) {
-                words.addAll(LogText.words(line));
+                words.addAll(LogLineClassifier.words(line));
                 awaitsException &=
                         line.startsWith("Traceback") || !EXCEPTION.matcher(line).lookingAt();
             } else if (level == Level.INFO && !line.isBlank()) {

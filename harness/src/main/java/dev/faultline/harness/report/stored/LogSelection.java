@@ -1,7 +1,7 @@
 package dev.faultline.harness.report.stored;
 
-import dev.faultline.harness.internal.LogText;
-import dev.faultline.harness.internal.LogText.Level;
+import dev.faultline.harness.internal.LogLineClassifier;
+import dev.faultline.harness.internal.LogLineClassifier.Level;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.stored.LogLine.Mark;
 import dev.faultline.harness.store.RoleChange;
@@ -54,7 +54,7 @@ final class LogSelection {
     /** A cited request, the words of its identifiers, and the lines that name it. */
     private record RequestLines(CitedRequest request, List<String> ids, Quota lines) {}
 
-    LogSelection(RunData run, List<CitedRequest> cited) {
+    LogSelection(ReportInput run, List<CitedRequest> cited) {
         rest = new Quota(run.valid() ? 300 : 1_000);
         cited.forEach(this::want);
         Stream<Long> faults = run.faults().faults().stream()
@@ -71,7 +71,7 @@ final class LogSelection {
     }
 
     private void want(CitedRequest request) {
-        List<String> ids = LogText.words(
+        List<String> ids = LogLineClassifier.words(
                         request.sent().id() + " " + request.sent().traceparent())
                 .stream()
                 .filter(word -> word.length() >= 12)
@@ -81,7 +81,8 @@ final class LogSelection {
         Stream<String> values = Stream.of(
                         Objects.toString(request.call().key(), ""),
                         request.call().value())
-                .map(value -> LogText.words(value.replaceAll("(?<!\\w):[\\w-]+|\\b(?:nil|true|false)\\b", "")))
+                .map(value ->
+                        LogLineClassifier.words(value.replaceAll("(?<!\\w):[\\w-]+|\\b(?:nil|true|false)\\b", "")))
                 .filter(words -> words.size() <= VALUE_WORDS_MAX)
                 .flatMap(List::stream);
         Stream.concat(ids.stream(), values)
@@ -146,7 +147,7 @@ final class LogSelection {
     }
 
     /** Fills the page from the quotas, the most important first. */
-    RunData.Excerpt excerpt(long total, List<RunData.StoredFile> files) {
+    ReportInput.Excerpt excerpt(long total, List<ReportInput.StoredFile> files) {
         List<Quota> quotas = new ArrayList<>(List.of(quoted));
         requests.forEach(wanted -> quotas.add(wanted.lines()));
         quotas.addAll(List.of(errors, beforeQuoted, fresh));
@@ -166,7 +167,7 @@ final class LogSelection {
                 chosen.add(line);
             }
         }
-        return new RunData.Excerpt(
+        return new ReportInput.Excerpt(
                 chosen.stream()
                         .sorted(Comparator.comparingLong(LogLine::at)
                                 .thenComparing(LogLine::file)

@@ -4,9 +4,9 @@ import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RoleChange;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
-import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.ReplicaRequestCount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,21 +20,21 @@ public final class NodeSamples {
 
     private final Map<String, Map<String, Points>> byNode = new HashMap<>();
     private final Map<String, List<RoleChange>> roles = new HashMap<>();
-    private final Map<String, List<RequestCount>> requests = new HashMap<>();
+    private final Map<String, List<ReplicaRequestCount>> requests = new HashMap<>();
     private final List<NodeEvent> kubernetesEvents = new ArrayList<>();
     private final List<NodeEvent> roleEvents = new ArrayList<>();
     private final PrometheusData monitored = new PrometheusData();
-    private final List<CheckRecord> checks = new ArrayList<>();
+    private final List<CheckResultRecord> checks = new ArrayList<>();
     private OwnLoadRecord ownLoad = OwnLoadRecord.NONE;
 
     /** A control breaks the data on purpose, so its result says nothing about the system. */
-    void add(CheckRecord result) {
-        if (result.phase() != CheckRecord.Phase.CONTROL) {
+    void add(CheckResultRecord result) {
+        if (result.phase() != CheckResultRecord.Phase.CONTROL) {
             checks.add(result);
         }
     }
 
-    public List<CheckRecord> checks() {
+    public List<CheckResultRecord> checks() {
         return List.copyOf(checks);
     }
 
@@ -69,12 +69,12 @@ public final class NodeSamples {
         return List.copyOf(kubernetesEvents);
     }
 
-    public void add(RequestCount count) {
+    public void add(ReplicaRequestCount count) {
         requests.computeIfAbsent(count.node(), n -> new ArrayList<>()).add(count);
     }
 
     /** What a balancer sent to the node. */
-    public List<RequestCount> requests(String node) {
+    public List<ReplicaRequestCount> requests(String node) {
         return List.copyOf(requests.getOrDefault(node, List.of()));
     }
 

@@ -2,7 +2,7 @@ package dev.faultline.harness.report.stored;
 
 import dev.faultline.harness.report.stored.NodeSamples.Points;
 import dev.faultline.harness.store.internal.AlertFigures;
-import dev.faultline.harness.store.internal.SeriesSample;
+import dev.faultline.harness.store.internal.PrometheusSample;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -21,13 +21,13 @@ public final class PrometheusData {
         alerts = figures;
     }
 
-    void add(SeriesSample sample) {
+    void add(PrometheusSample sample) {
         Map<String, Points> series = plots.computeIfAbsent(sample.plot(), plot -> new TreeMap<>());
         if (sample.omitted() > 0) {
             incomplete.add(sample.plot());
         }
         sample.values().forEach((name, value) -> {
-            if (series.containsKey(name) || series.size() < SeriesSample.SERIES_MAX) {
+            if (series.containsKey(name) || series.size() < PrometheusSample.SERIES_MAX) {
                 series.computeIfAbsent(name, any -> new Points()).add(sample.at(), value);
             } else {
                 incomplete.add(sample.plot());

@@ -21,7 +21,7 @@ public record RoleSpan(String role, @Nullable Long term, long earliest, long fro
     private static final long DEFAULT_POLL_NANOS = 500_000_000;
 
     /** The node's roles in time order. Events have exact times, so polls count only if no node reported that it leads. */
-    public static List<RoleSpan> of(RunData run, String node) {
+    public static List<RoleSpan> of(ReportInput run, String node) {
         List<NodeEvent> events = run.observed().roleEvents();
         boolean reported = events.stream().anyMatch(event -> event.kind().equals(NodeEvent.LEADS));
         List<RoleChange> changes =

@@ -19,14 +19,14 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.AlertFigures;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.FaultsLeftOut;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
-import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.PrometheusSample;
+import dev.faultline.harness.store.internal.ReplicaRequestCount;
 import dev.faultline.harness.store.internal.RunLabel;
-import dev.faultline.harness.store.internal.SeriesSample;
-import dev.faultline.harness.store.internal.ServiceNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,30 +60,30 @@ public final class RunReader {
         this.folder = folder;
     }
 
-    public static RunData read(RunFolder folder) {
+    public static ReportInput read(RunFolder folder) {
         return new RunReader(folder).read();
     }
 
     /** Reads what a running test has written so far. Its files may be missing or incomplete. */
-    public static RunData readRunning(RunFolder folder) {
+    public static ReportInput readRunning(RunFolder folder) {
         return new RunReader(folder).readSoFar();
     }
 
-    private RunData readSoFar() {
+    private ReportInput readSoFar() {
         TestRecord test = json(folder.test(), TestRecord.class, noTest());
-        FaultsRecord faults = new ServiceNames(test.topology())
+        FaultsRecord faults = new NodeServiceNames(test.topology())
                 .in(json(folder.faults(), FaultsRecord.class, new FaultsRecord(List.of(), null, List.of())));
         NodeSamples observed = observed();
-        List<RunData.StoredFile> logs = Files.exists(folder.log())
-                ? List.of(new RunData.StoredFile(
+        List<ReportInput.StoredFile> logs = Files.exists(folder.log())
+                ? List.of(new ReportInput.StoredFile(
                         folder.path().relativize(folder.log()).toString(), 0))
                 : List.of();
         gaps.clear();
-        Calls calls = new Calls();
+        CallColumns calls = new CallColumns();
         try {
             if (Files.exists(folder.history())) {
                 long start = HistoryTailReader.start(folder.history());
-                calls = HistoryCalls.of(HistoryTailReader.read(folder.history(), start));
+                calls = HistoryToCalls.of(HistoryTailReader.read(folder.history(), start));
                 if (start > 0) {
                     gaps.add(ONLY_RECENT);
                 }
@@ -91,26 +91,26 @@ public final class RunReader {
         } catch (IOException | RuntimeException e) {
             gap(folder.history(), e);
         }
-        return withLogs(new RunData(
+        return withLogs(new ReportInput(
                 folder.path().toString(),
                 test,
                 faults,
                 noVerdict(),
                 calls,
-                RunData.Excerpt.NONE,
+                ReportInput.Excerpt.NONE,
                 logs,
                 gaps,
                 observed,
                 MetricsRecord.none(),
                 null,
-                LoadRecord.NONE));
+                LoadWaitsRecord.NONE));
     }
 
-    private RunData read() {
+    private ReportInput read() {
         TestRecord test = json(folder.test(), TestRecord.class, noTest());
         RunFolder shown = folder.shown();
         FaultsRecord stored = json(shown.faults(), FaultsRecord.class, new FaultsRecord(List.of(), null, List.of()));
-        FaultsRecord faults = new ServiceNames(test.topology()).in(stored);
+        FaultsRecord faults = new NodeServiceNames(test.topology()).in(stored);
         VerdictRecord verdict = json(folder.verdict(), VerdictRecord.class, noVerdict());
         FaultsRecord all = shown.equals(folder) ? stored : json(folder.faults(), FaultsRecord.class, stored);
         if (gaps.isEmpty()) {
@@ -119,21 +119,21 @@ public final class RunReader {
         MetricsRecord metrics = Files.exists(folder.metrics())
                 ? json(folder.metrics(), MetricsRecord.class, MetricsRecord.none())
                 : MetricsRecord.none();
-        Calls calls = new Calls();
+        CallColumns calls = new CallColumns();
         try {
             Recovered recovered = History.recover(shown.history());
             recovered.dropped().ifPresent(d -> gaps.add("history.edn: " + d + "."));
-            calls = HistoryCalls.of(recovered.history(), metrics.reads());
+            calls = HistoryToCalls.of(recovered.history(), metrics.reads());
         } catch (IOException | RuntimeException e) {
             gap(shown.history(), e);
         }
-        RunData withoutLogs = new RunData(
+        ReportInput withoutLogs = new ReportInput(
                 folder.path().toString(),
                 test,
                 faults,
                 verdict,
                 calls,
-                RunData.Excerpt.NONE,
+                ReportInput.Excerpt.NONE,
                 files(),
                 gaps,
                 observed(),
@@ -152,12 +152,12 @@ public final class RunReader {
         }
     }
 
-    private LoadRecord load() {
+    private LoadWaitsRecord load() {
         try {
-            return LoadRecord.read(folder);
+            return LoadWaitsRecord.read(folder);
         } catch (RuntimeException e) {
             gap(folder.path().resolve("load.json"), e);
-            return LoadRecord.NONE;
+            return LoadWaitsRecord.NONE;
         }
     }
 
@@ -179,12 +179,12 @@ public final class RunReader {
         lines(folder.nodeMetrics(), NodeSample.class, observed::add);
         lines(folder.roles(), RoleChange.class, observed::add);
         lines(folder.events(), NodeEvent.class, observed::add);
-        lines(folder.balancing(), RequestCount.class, observed::add);
-        lines(CheckRecord.in(folder), CheckRecord.class, observed::add);
+        lines(folder.balancing(), ReplicaRequestCount.class, observed::add);
+        lines(CheckResultRecord.in(folder), CheckResultRecord.class, observed::add);
         if (Files.exists(OwnLoadRecord.in(folder))) {
             observed.add(json(OwnLoadRecord.in(folder), OwnLoadRecord.class, OwnLoadRecord.NONE));
         }
-        lines(SeriesSample.in(folder), SeriesSample.class, observed.monitored()::add);
+        lines(PrometheusSample.in(folder), PrometheusSample.class, observed.monitored()::add);
         try {
             AlertFigures.read(folder).ifPresent(observed.monitored()::set);
         } catch (RuntimeException e) {
@@ -211,8 +211,8 @@ public final class RunReader {
                 file.getFileName() + " could not be read: " + why + ". This page omits everything that depends on it.");
     }
 
-    private RunData withLogs(RunData run) {
-        RunData.Excerpt excerpt = RunData.Excerpt.NONE;
+    private ReportInput withLogs(ReportInput run) {
+        ReportInput.Excerpt excerpt = ReportInput.Excerpt.NONE;
         try {
             excerpt = LogReader.read(run, folder, this::gap);
         } catch (RuntimeException e) {
@@ -221,8 +221,8 @@ public final class RunReader {
         return run.with(excerpt, gaps);
     }
 
-    private List<RunData.StoredFile> files() {
-        List<RunData.StoredFile> found = new ArrayList<>();
+    private List<ReportInput.StoredFile> files() {
+        List<ReportInput.StoredFile> found = new ArrayList<>();
         // The dot makes the walk enter a link such as "latest".
         Path root = folder.path().resolve(".");
         // The label is written after the report, which must not change when it is built again.
@@ -231,7 +231,7 @@ public final class RunReader {
             for (Path file : files.filter(path -> Files.isRegularFile(path) && !path.equals(label))
                     .sorted()
                     .toList()) {
-                found.add(new RunData.StoredFile(root.relativize(file).toString(), Files.size(file)));
+                found.add(new ReportInput.StoredFile(root.relativize(file).toString(), Files.size(file)));
             }
         } catch (IOException e) {
             gap(folder.path(), e);

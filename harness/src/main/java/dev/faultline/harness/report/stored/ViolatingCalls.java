@@ -11,7 +11,7 @@ public final class ViolatingCalls {
     private ViolatingCalls() {}
 
     /** The numbers of the calls at which violations were complete, in the order of invocation. */
-    public static List<Integer> calls(RunData run) {
+    public static List<Integer> calls(ReportInput run) {
         List<Integer> found = new ArrayList<>();
         TreeSet<Long> wanted = new TreeSet<>();
         for (Violation violation : run.verdict().violations()) {
@@ -21,7 +21,7 @@ public final class ViolatingCalls {
                     .map(Cited::invocation)
                     .forEach(wanted::add);
         }
-        Calls calls = run.calls();
+        CallColumns calls = run.calls();
         for (int i = 0; i < calls.size() && !wanted.isEmpty(); i++) {
             boolean ends = wanted.remove(calls.completion(i));
             boolean begins = wanted.remove(calls.index(i));

@@ -5,7 +5,7 @@ import dev.faultline.checkers.explain.internal.LinearizabilityPicture;
 import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Fold;
 import dev.faultline.checkers.explain.internal.Picture.Line;
-import dev.faultline.checkers.explain.internal.Pictures;
+import dev.faultline.checkers.explain.internal.PictureSelector;
 import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.Evidence.Citation;
@@ -13,7 +13,7 @@ import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.CitedRequest;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.VerdictRecord.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Builds the pictures of the counterexamples in a verdict, and adds what the run knows about their requests. */
-record CounterexamplePictures(RunData run, ViolationContextBuilder scenes) {
+record CounterexamplePictures(ReportInput run, ViolationContextBuilder scenes) {
     private static final int ORDER_MAX = 10;
     private static final int LOG_LINES_MAX = 2;
 
@@ -31,7 +31,7 @@ record CounterexamplePictures(RunData run, ViolationContextBuilder scenes) {
         List<Citation> cited = violation.cited().stream()
                 .map(one -> new Citation(one.invocation(), one.role(), one.culprit()))
                 .toList();
-        List<Picture> pictures = new ArrayList<>(Pictures.of(scene, evidence, violation.sentence(), cited));
+        List<Picture> pictures = new ArrayList<>(PictureSelector.of(scene, evidence, violation.sentence(), cited));
         pictures.set(0, pictures.get(0).with(List.of(CitedOperationsPicture.list(scene, cited, requests()))));
         return pictures;
     }

@@ -4,7 +4,7 @@ import dev.faultline.checkers.explain.internal.LaneBuilder;
 import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Fold;
 import dev.faultline.checkers.explain.internal.Picture.Line;
-import dev.faultline.checkers.explain.internal.Pictures;
+import dev.faultline.checkers.explain.internal.PictureSelector;
 import dev.faultline.checkers.explain.internal.TimelineMark;
 import dev.faultline.checkers.explain.internal.TimelineMark.Look;
 import dev.faultline.checkers.explain.internal.ViolationContext;
@@ -61,7 +61,7 @@ public final class CrashImagePicture {
                 .toList();
         return new Picture(
                 "crash image",
-                Pictures.headline(failure.summary()),
+                PictureSelector.headline(failure.summary()),
                 List.of(lanes.inOrder("The last file calls")),
                 lanes.steps(),
                 output,

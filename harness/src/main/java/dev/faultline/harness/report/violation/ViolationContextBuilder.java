@@ -1,14 +1,14 @@
 package dev.faultline.harness.report.violation;
 
 import dev.faultline.checkers.explain.internal.PictureOperation;
-import dev.faultline.checkers.explain.internal.PictureText;
+import dev.faultline.checkers.explain.internal.PictureTextFormat;
 import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.Call;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.RoleSpan;
-import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.internal.RefusedEvictions;
@@ -20,12 +20,12 @@ import java.util.Objects;
 
 /** Converts a run's operations, roles and faults for its pictures, with the names of its services. */
 final class ViolationContextBuilder {
-    private final RunData run;
+    private final ReportInput run;
     private final Map<String, String> names = new HashMap<>();
     private final List<ViolationContext.Node> nodes;
     private final List<ViolationContext.Fault> faults;
 
-    ViolationContextBuilder(RunData run) {
+    ViolationContextBuilder(ReportInput run) {
         this.run = run;
         long end = run.end();
         nodes = run.nodes().stream().map(this::node).toList();
@@ -81,16 +81,16 @@ final class ViolationContextBuilder {
     }
 
     private ViolationContext.Fault fault(Window fault, long end) {
-        boolean proved = RunData.proved(fault) && !RefusedEvictions.isWhole(fault);
+        boolean proved = ReportInput.proved(fault) && !RefusedEvictions.isWhole(fault);
         String summary = Shown.cut(fault.summary(), 80);
         String label = fault.name() + " (" + summary + (proved ? ")" : ", not proved)");
         List<String> cutOff = proved ? cutOff(fault) : List.of();
         List<String> hit = cutOff.isEmpty() ? fault.targets() : cutOff;
-        String target =
-                (hit.size() == 1 && fault.leaders().equals(hit) ? "the leader " : "") + PictureText.list(names(hit));
+        String target = (hit.size() == 1 && fault.leaders().equals(hit) ? "the leader " : "")
+                + PictureTextFormat.list(names(hit));
         String effect = Map.of("kill", "killed", "pause", "paused").getOrDefault(fault.kind(), fault.kind());
         String action = !cutOff.isEmpty()
-                ? " cut " + target + " off from " + PictureText.list(names(fault.majority()))
+                ? " cut " + target + " off from " + PictureTextFormat.list(names(fault.majority()))
                 : effect.equals(fault.kind()) || hit.isEmpty() ? ": " + summary : " " + effect + " " + target;
         long to = Math.max(fault.began(), Objects.requireNonNullElse(fault.healEnd(), end));
         List<String> targets = proved && fault.links().isEmpty() ? names(fault.targets()) : List.of();

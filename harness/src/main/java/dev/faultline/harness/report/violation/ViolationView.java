@@ -4,13 +4,13 @@ import dev.faultline.checkers.explain.internal.Picture;
 import dev.faultline.checkers.explain.internal.Picture.Fold;
 import dev.faultline.checkers.explain.internal.Picture.Line;
 import dev.faultline.checkers.explain.internal.PictureHtml;
-import dev.faultline.checkers.explain.internal.Pictures;
+import dev.faultline.checkers.explain.internal.PictureSelector;
 import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.ViolatingCalls;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
@@ -18,7 +18,7 @@ import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.harness.store.VerdictRecord.Violation;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.EvidenceFile;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
@@ -41,7 +41,7 @@ public final class ViolationView {
     private static final int PICTURES_OF_A_KIND_MAX = 4;
     private static final int SENTENCES_MAX = 60;
 
-    private final RunData run;
+    private final ReportInput run;
     private final List<Picture> pictures = new ArrayList<>();
     private final List<Line> clues = new ArrayList<>();
     private final Set<Long> wrong = new HashSet<>();
@@ -49,11 +49,11 @@ public final class ViolationView {
     /** A picture's label, the time of its violation and the period that it shows, in nanoseconds. */
     public record Marker(String label, long at, long from, long to) {}
 
-    private ViolationView(RunData run) {
+    private ViolationView(ReportInput run) {
         this.run = run;
     }
 
-    public static ViolationView of(RunData run) {
+    public static ViolationView of(ReportInput run) {
         ViolationView why = new ViolationView(run);
         boolean givenUp = run.verdict().causes().stream()
                 .limit(1)
@@ -81,7 +81,7 @@ public final class ViolationView {
             clues.add(new Line("What to do", verdict.causes().get(0).remedy(), false, -1));
         }
         if (pictures.isEmpty()) {
-            pictures.addAll(Pictures.of(scene, List.of(), verdict.sentence(), List.of()));
+            pictures.addAll(PictureSelector.of(scene, List.of(), verdict.sentence(), List.of()));
         }
         addDiskStates();
         Optional.ofNullable(verdict.clue()).ifPresent(clue -> clues.add(new Line("Best clue", clue, false, -1)));
@@ -137,7 +137,8 @@ public final class ViolationView {
         attempt(() -> {
             List<Evidence> evidence = EvidenceFile.read(folder());
             pictures.addAll(counterexamples.ofCited(violation, evidence));
-            evidence.forEach(one -> Pictures.affected(scenes.whole(), one).forEach(wrong::add));
+            evidence.forEach(
+                    one -> PictureSelector.affected(scenes.whole(), one).forEach(wrong::add));
         });
         if (pictures.isEmpty()) {
             pictures.addAll(counterexamples.ofCited(violation, List.of()));
@@ -153,25 +154,25 @@ public final class ViolationView {
                     .flatMap(images -> images.failures().stream())
                     .limit(PICTURES_OF_A_KIND_MAX)
                     .forEach(failure -> pictures.add(CrashImagePicture.of(failure, folder()))));
-        } else if (found.checker().equals(CheckRecord.FINDING)
+        } else if (found.checker().equals(CheckResultRecord.FINDING)
                 && found.details().get("anomalies") instanceof Map<?, ?> violated) {
-            Map<String, List<CheckRecord>> byName = run.observed().checks().stream()
+            Map<String, List<CheckResultRecord>> byName = run.observed().checks().stream()
                     .filter(result -> violated.containsKey('"' + result.name() + '"')
-                            && result.outcome() != CheckRecord.Outcome.REQUIRED)
-                    .collect(Collectors.groupingBy(CheckRecord::name, LinkedHashMap::new, Collectors.toList()));
+                            && result.outcome() != CheckResultRecord.Outcome.REQUIRED)
+                    .collect(Collectors.groupingBy(CheckResultRecord::name, LinkedHashMap::new, Collectors.toList()));
             byName.values().stream()
                     .limit(PICTURES_OF_A_KIND_MAX)
-                    .forEach(results -> attempt(() -> pictures.add(CheckPicture.of(scene, results, run.end()))));
+                    .forEach(results -> attempt(() -> pictures.add(FailedCheckPicture.of(scene, results, run.end()))));
         }
         if (pictures.size() == before) {
-            pictures.add(new FindingPicture(run, scene).of(found));
+            pictures.add(new WholeRunPicture(run, scene).of(found));
         }
     }
 
     private void addFailedStarts(ViolationContext scene) {
         FailedStarts.read(folder()).nodes().stream()
                 .limit(PICTURES_OF_A_KIND_MAX)
-                .forEach(failure -> pictures.add(new FindingPicture(run, scene).of(failure)));
+                .forEach(failure -> pictures.add(new WholeRunPicture(run, scene).of(failure)));
     }
 
     /** A damaged file costs only its picture, and the page says so. */

@@ -9,7 +9,7 @@ import dev.faultline.harness.metrics.Observing;
 import dev.faultline.harness.metrics.sampling.PeriodicTask;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
-import dev.faultline.harness.run.fault.FaultThread;
+import dev.faultline.harness.run.fault.ThreadedFaultInvoker;
 import dev.faultline.harness.run.live.CheckScheduler;
 import dev.faultline.harness.run.live.OnlineChecker;
 import dev.faultline.harness.run.live.ThreadCheckScheduler;
@@ -36,7 +36,7 @@ record RealExecution(Clock clock) implements Execution {
 
     @Override
     public FaultInvoker faults(FaultProcess process, Scheduler scheduler) {
-        return new FaultThread(process);
+        return new ThreadedFaultInvoker(process);
     }
 
     @Override

@@ -8,7 +8,7 @@ import dev.faultline.harness.metrics.Observing;
 import dev.faultline.harness.metrics.SimulatedObservation;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
-import dev.faultline.harness.run.fault.FaultTasks;
+import dev.faultline.harness.run.fault.VirtualFaultInvoker;
 import dev.faultline.harness.run.live.CheckScheduler;
 import dev.faultline.harness.run.live.OnlineChecker;
 import dev.faultline.harness.run.live.VirtualCheckScheduler;
@@ -41,7 +41,7 @@ record VirtualExecution(VirtualTime time) implements Execution {
 
     @Override
     public FaultInvoker faults(FaultProcess process, Scheduler scheduler) {
-        return new FaultTasks(process, scheduler);
+        return new VirtualFaultInvoker(process, scheduler);
     }
 
     @Override

@@ -19,18 +19,18 @@ final class ActiveFaults {
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Supplier<List<Fault>> imminent;
     private final FaultPacing pacing;
-    final StartingNodes starting;
+    final RestartingNodes starting;
     final RestartSupervisor supervisor;
 
     /** The faults of the current group that have ended. Their clean-up waits until no fault is active. */
-    private final List<FaultWindow> ended = new ArrayList<>();
+    private final List<FaultState> ended = new ArrayList<>();
 
     /** An active fault and its view of the others. */
     private final class Member implements OtherFaults {
-        final FaultWindow window;
+        final FaultState window;
         final List<Fault> met = new CopyOnWriteArrayList<>(faults());
 
-        Member(FaultWindow window) {
+        Member(FaultState window) {
             this.window = window;
         }
 
@@ -58,7 +58,10 @@ final class ActiveFaults {
      *
      */
     ActiveFaults(
-            Supplier<List<Fault>> imminent, FaultPacing pacing, StartingNodes starting, RestartSupervisor supervisor) {
+            Supplier<List<Fault>> imminent,
+            FaultPacing pacing,
+            RestartingNodes starting,
+            RestartSupervisor supervisor) {
         this.supervisor = supervisor;
         this.starting = starting;
         this.pacing = pacing;
@@ -72,7 +75,7 @@ final class ActiveFaults {
     }
 
     /** Adds a fault that is about to be injected, and returns its view of the others. */
-    OtherFaults add(FaultWindow window) {
+    OtherFaults add(FaultState window) {
         supervisor.begins(window.planned.name(), window.fault);
         Member added = new Member(window);
         starting.forget(window.fault.restarted());
@@ -82,11 +85,11 @@ final class ActiveFaults {
     }
 
     /** The view of a fault that has been healed. */
-    OtherFaults viewOfHealed(FaultWindow window) {
+    OtherFaults viewOfHealed(FaultState window) {
         return new Member(window);
     }
 
-    void remove(FaultWindow window) {
+    void remove(FaultState window) {
         members.removeIf(member -> member.window == window);
         ended.add(window);
     }
@@ -97,13 +100,13 @@ final class ActiveFaults {
     }
 
     /** Ends the current group, and returns its faults in the order of their heals. */
-    List<FaultWindow> endGroup() {
-        List<FaultWindow> group = List.copyOf(ended);
+    List<FaultState> endGroup() {
+        List<FaultState> group = List.copyOf(ended);
         ended.clear();
         return group;
     }
 
-    Optional<FaultWindow> find(int number) {
+    Optional<FaultState> find(int number) {
         for (Member member : members) {
             if (member.window.planned.number() == number) {
                 return Optional.of(member.window);
@@ -112,7 +115,7 @@ final class ActiveFaults {
         return Optional.empty();
     }
 
-    Optional<FaultWindow> latest() {
+    Optional<FaultState> latest() {
         return windows().stream().reduce((earlier, later) -> later);
     }
 
@@ -120,7 +123,7 @@ final class ActiveFaults {
         return members.isEmpty();
     }
 
-    List<FaultWindow> windows() {
+    List<FaultState> windows() {
         return members.stream().map(member -> member.window).toList();
     }
 

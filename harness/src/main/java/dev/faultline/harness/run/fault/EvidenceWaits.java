@@ -7,10 +7,10 @@ import dev.faultline.harness.generator.Next;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
-import dev.faultline.harness.run.internal.steady.DecisionLog;
-import dev.faultline.harness.run.internal.steady.LoadWatch;
-import dev.faultline.harness.run.internal.steady.LoadWatch.Service;
-import dev.faultline.harness.store.internal.LoadRecord.Failover;
+import dev.faultline.harness.run.internal.steady.LoadEvidenceMonitor;
+import dev.faultline.harness.run.internal.steady.LoadEvidenceMonitor.Service;
+import dev.faultline.harness.run.internal.steady.TimingDecisionLog;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Failover;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -32,12 +32,12 @@ public final class EvidenceWaits {
     /** A workload whose writers are all on other nodes sends the quorum no write, however long the fault lasts. */
     private static final long SEND_NANOS = 5_000_000_000L;
 
-    private final LoadWatch load;
+    private final LoadEvidenceMonitor load;
     private final Rules rules;
-    private final DecisionLog decisions;
-    private final PlanClock clock;
+    private final TimingDecisionLog decisions;
+    private final PausablePlanClock clock;
     private final ActiveFaults active;
-    private final FaultRecords records;
+    private final FaultRecorder records;
     private final LongConsumer postponeTraps;
     private final Map<String, Failover> failovers = new LinkedHashMap<>();
     private long lastHeal;
@@ -62,12 +62,12 @@ public final class EvidenceWaits {
 
     /** @param postponeTraps receives the sum of all waits after each of them */
     EvidenceWaits(
-            LoadWatch load,
+            LoadEvidenceMonitor load,
             Rules rules,
-            DecisionLog decisions,
-            PlanClock clock,
+            TimingDecisionLog decisions,
+            PausablePlanClock clock,
             ActiveFaults active,
-            FaultRecords records,
+            FaultRecorder records,
             LongConsumer postponeTraps) {
         this.load = load;
         this.rules = rules;
@@ -190,7 +190,7 @@ public final class EvidenceWaits {
         return true;
     }
 
-    private boolean mayHeal(FaultWindow window, long now) {
+    private boolean mayHeal(FaultState window, long now) {
         List<String> quorum = records.quorumOf(window);
         long waited = clock.delay(now) - clock.waited();
         if (!quorum.isEmpty() && window.error == null) {
@@ -250,7 +250,7 @@ public final class EvidenceWaits {
     }
 
     /** Once the run cannot be VALID, further waits would only take time. */
-    private boolean prolongs(FaultWindow window) {
+    private boolean prolongs(FaultState window) {
         return rules.prolongs() && window.planned instanceof Planned && !gaveUp;
     }
 

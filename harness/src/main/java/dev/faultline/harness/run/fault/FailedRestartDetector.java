@@ -9,7 +9,7 @@ import dev.faultline.harness.fault.combined.KillInCut;
 import dev.faultline.harness.fault.disk.BreakDisk;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.process.Kill;
-import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.FailedStarts.Failure;
@@ -43,7 +43,7 @@ final class FailedRestartDetector {
     private static final int REMARKS_MAX = 5;
 
     private final Field field;
-    private final List<FaultWindow> windows;
+    private final List<FaultState> windows;
     private final RestartSupervisor supervisor;
     private final Map<String, Exits> exits = new TreeMap<>();
     private final Set<String> repeatedErrors = new TreeSet<>();
@@ -55,7 +55,7 @@ final class FailedRestartDetector {
 
     /** The exits of one node since a fault. */
     private static final class Exits {
-        final FaultWindow after;
+        final FaultState after;
         final long firstAt;
         long lastAt;
         int count;
@@ -64,7 +64,7 @@ final class FailedRestartDetector {
         Optional<String> error = Optional.empty();
         boolean givenUp;
 
-        Exits(FaultWindow after, long firstAt) {
+        Exits(FaultState after, long firstAt) {
             this.after = after;
             this.firstAt = firstAt;
         }
@@ -76,7 +76,7 @@ final class FailedRestartDetector {
     }
 
     /** @param windows the run's growing list of faults */
-    FailedRestartDetector(Field field, List<FaultWindow> windows, RestartSupervisor supervisor) {
+    FailedRestartDetector(Field field, List<FaultState> windows, RestartSupervisor supervisor) {
         this.supervisor = supervisor;
         this.field = field;
         this.windows = field.cluster().virtualTime().isEmpty() ? windows : List.of();
@@ -99,18 +99,18 @@ final class FailedRestartDetector {
         return fault instanceof Kill
                 || fault instanceof KillInCut
                 || ((fault instanceof BreakDisk || fault instanceof Trap)
-                        && FaultWindow.has(fault, FaultEffect.KILLS)
-                        && !FaultWindow.has(fault, FaultEffect.DAMAGES_DATA));
+                        && FaultState.has(fault, FaultEffect.KILLS)
+                        && !FaultState.has(fault, FaultEffect.DAMAGES_DATA));
     }
 
     private static boolean mayDamage(Fault fault) {
         return fault.claims().contains(Claim.CLUSTER)
                 ? !fault.restarted().isEmpty() && !fault.kind().equals("restart")
-                : FaultWindow.has(fault, FaultEffect.DAMAGES_DATA);
+                : FaultState.has(fault, FaultEffect.DAMAGES_DATA);
     }
 
     private static boolean isDiskError(Fault fault) {
-        return FaultWindow.has(fault, FaultEffect.FAILS_IO);
+        return FaultState.has(fault, FaultEffect.FAILS_IO);
     }
 
     /** Whether a fault may have spoiled the node's data or configuration for good, so that it may refuse to start. */
@@ -121,7 +121,7 @@ final class FailedRestartDetector {
                         fault.targets().contains(node) && mayDamage(fault) && !isCrash(fault) && !isDiskError(fault));
     }
 
-    private Optional<FaultWindow> lastFault(String node) {
+    private Optional<FaultState> lastFault(String node) {
         return windows.stream()
                 .filter(window -> window.injectEnd != null && (isCrash(window.fault) || isDiskError(window.fault)))
                 .filter(window -> window.fault.restarted().contains(node))
@@ -136,7 +136,7 @@ final class FailedRestartDetector {
     /** Starts the nodes again that have exited after a crash or a disk error. Returns whether it has given up on one. */
     boolean retry() {
         for (Node node : field.cluster().nodes()) {
-            Optional<FaultWindow> fault = lastFault(node.name());
+            Optional<FaultState> fault = lastFault(node.name());
             Exits seen = exits.get(node.name());
             if (seen != null && !fault.equals(Optional.of(seen.after))) {
                 noteRetried(node.name(), seen);
@@ -155,7 +155,7 @@ final class FailedRestartDetector {
         return hasGivenUp();
     }
 
-    private void restart(Node node, FaultWindow after) {
+    private void restart(Node node, FaultState after) {
         long now = field.clock().nanos();
         Exits seen = exits.computeIfAbsent(node.name(), name -> new Exits(after, now));
         if (seen.givenUp) {
@@ -165,7 +165,7 @@ final class FailedRestartDetector {
         seen.count++;
         seen.lastAt = now;
         seen.earlierLog = seen.log;
-        seen.log = NodeLogs.last(field.system(), field.cluster(), node, LogText.LINES_SEARCHED);
+        seen.log = NodeLogs.last(field.system(), field.cluster(), node, LogLineClassifier.LINES_SEARCHED);
         // The log of the first exit also has what the node logged before the fault.
         seen.error = seen.count == 1
                 ? Optional.empty()
@@ -180,8 +180,8 @@ final class FailedRestartDetector {
     /** A start that fails only once may still be a bug, but an exit after a disk error is expected. */
     private void noteRetried(String node, Exits seen) {
         if (isCrash(seen.after.fault) && retried.size() < REMARKS_MAX) {
-            List<String> end = LogText.lastMessages(seen.log, Excerpts.LOG_LINES);
-            String lastLine = Stream.concat(end.stream(), end.stream().filter(LogText::isError))
+            List<String> end = LogLineClassifier.lastMessages(seen.log, Excerpts.LOG_LINES);
+            String lastLine = Stream.concat(end.stream(), end.stream().filter(LogLineClassifier::isError))
                     .reduce("nothing", (first, last) -> last);
             Failure failure = seen.failure(node, "");
             retried.putIfAbsent(

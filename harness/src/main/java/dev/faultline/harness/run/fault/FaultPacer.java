@@ -157,7 +157,7 @@ final class FaultPacer {
         Set<String> silent = new TreeSet<>(recovery.awaited());
         silent.retainAll(field.cluster().names());
         Set<String> restarted = active.starting.names();
-        Await.until(field.clock(), left(deadline), StartingNodes.pollInterval(field, POLL), () -> {
+        Await.until(field.clock(), left(deadline), RestartingNodes.pollInterval(field, POLL), () -> {
             active.starting.review();
             // Another thread already polls a starting node. Once it has answered, the next kill cannot hide its exit.
             silent.removeIf(node -> !interrupted.getAsBoolean()

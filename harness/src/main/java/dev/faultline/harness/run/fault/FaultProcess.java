@@ -8,21 +8,21 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.catalogue.Faults;
-import dev.faultline.harness.fault.internal.tier.TierFaults;
-import dev.faultline.harness.fault.internal.trigger.FaultControl;
+import dev.faultline.harness.fault.internal.tier.TierFaultCatalog;
 import dev.faultline.harness.fault.internal.trigger.FaultPacing;
-import dev.faultline.harness.fault.internal.trigger.TriggeredSteps;
-import dev.faultline.harness.fault.internal.trigger.Triggers;
+import dev.faultline.harness.fault.internal.trigger.OnDemandFaults;
+import dev.faultline.harness.fault.internal.trigger.TriggerDispatcher;
+import dev.faultline.harness.fault.internal.trigger.TriggeredFaultGenerator;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Generators;
 import dev.faultline.harness.operation.Completion;
-import dev.faultline.harness.run.internal.steady.DecisionLog;
-import dev.faultline.harness.run.internal.steady.LoadWatch;
+import dev.faultline.harness.run.internal.steady.LoadEvidenceMonitor;
+import dev.faultline.harness.run.internal.steady.TimingDecisionLog;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
 import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The process that injects, heals and proves faults, and waits for recovery. One thread performs one step at a time,
  * and several faults may be active between the steps. {@link Injector} and {@link Healer} carry out the steps, and
- * {@link FaultRecords} keeps their files.
+ * {@link FaultRecorder} keeps their files.
  */
 public final class FaultProcess {
     private static final Logger LOG = LoggerFactory.getLogger(FaultProcess.class);
@@ -57,16 +57,16 @@ public final class FaultProcess {
     private final RunFolder folder;
     private final ActiveFaults active;
     private final FaultPacer pacer;
-    private final Triggers triggers;
-    private final FaultRecords records;
+    private final TriggerDispatcher triggers;
+    private final FaultRecorder records;
     private final Injector injector;
     private final Healer healer;
-    private final ChosenFaults chosen;
+    private final OnDemandFaultInjector chosen;
     private final boolean realTime;
     final RestartSupervisor supervisor;
-    private final PlanClock planClock = new PlanClock();
+    private final PausablePlanClock planClock = new PausablePlanClock();
     private @Nullable EvidenceWaits waits;
-    private @Nullable BurstPace bursts;
+    private @Nullable LoadBurstPacer bursts;
     private volatile boolean ending;
     private LongPredicate awaitsOwnLoad = since -> false;
     private BooleanSupplier requestsEnded = () -> true;
@@ -101,13 +101,13 @@ public final class FaultProcess {
             FaultPacing pacing) {
         this.pacing = pacing;
         this.folder = folder;
-        StartingNodes starting = new StartingNodes(field, watch);
+        RestartingNodes starting = new RestartingNodes(field, watch);
         this.supervisor = new RestartSupervisor(field, folder, this::imminent, starting);
         watch.excuse(supervisor::explains);
         this.active = new ActiveFaults(this::imminent, pacing, starting, supervisor);
         List<FaultKind> plugIns =
                 Faults.plugIns(plan.faults().stream().map(PlanEntry::kind).toList());
-        List<FaultKind> named = Stream.concat(plugIns.stream(), TierFaults.in(plan, field.system()).stream())
+        List<FaultKind> named = Stream.concat(plugIns.stream(), TierFaultCatalog.in(plan, field.system()).stream())
                 .toList();
         RunClock clock = new RunClock(field, origin);
         this.realTime = clock.isRealTime();
@@ -116,12 +116,13 @@ public final class FaultProcess {
         this.watch = watch;
         this.recoveryWatch = new RecoveryWatch(field, named, origin, supervisor);
         this.pacer = new FaultPacer(clock, pacing, plan, recoveryTime, active, recoveryWatch, this::isInterrupted);
-        this.triggers = new Triggers(field, plan, origin, active::faults, pacer::allows);
-        this.records = new FaultRecords(
+        this.triggers = new TriggerDispatcher(field, plan, origin, active::faults, pacer::allows);
+        this.records = new FaultRecorder(
                 folder, field.system().topology(field.cluster().names()), plan, watch, origin, realTime);
         this.injector = new Injector(clock, plan, quorum, watch, active, triggers, records, pacer, planClock);
         this.restarts = new FailedRestartDetector(field, records.windows(), supervisor);
-        this.chosen = new ChosenFaults(clock, injector, records, starting, recoveryWatch, restarts, recoveryTime);
+        this.chosen =
+                new OnDemandFaultInjector(clock, injector, records, starting, recoveryWatch, restarts, recoveryTime);
         this.healer = new Healer(
                 clock,
                 plan.patience(),
@@ -136,12 +137,12 @@ public final class FaultProcess {
     }
 
     /** The means of a driver that chooses the faults itself, and so does not use {@link #operations}. */
-    public FaultControl control() {
+    public OnDemandFaults control() {
         return chosen;
     }
 
     /** Makes the {@link #operations} wait for evidence from the clients. */
-    public EvidenceWaits waitFor(LoadWatch load, EvidenceWaits.Rules rules, DecisionLog decisions) {
+    public EvidenceWaits waitFor(LoadEvidenceMonitor load, EvidenceWaits.Rules rules, TimingDecisionLog decisions) {
         waits = new EvidenceWaits(load, rules, decisions, planClock, active, records, triggers::postpone);
         waits.awaitsOwnLoad = awaitsOwnLoad;
         return waits;
@@ -149,12 +150,12 @@ public final class FaultProcess {
 
     /** A simulated load that reaches this rate only around faults and elections. Call it before {@link #operations}. */
     public Generator inBursts(Generator load, double rate) {
-        bursts = new BurstPace(records.times(), injector::leaders);
+        bursts = new LoadBurstPacer(records.times(), injector::leaders);
         return bursts.pace(load, rate);
     }
 
     /** The clock by which the time limit is measured. */
-    public PlanClock planClock() {
+    public PausablePlanClock planClock() {
         return planClock;
     }
 
@@ -162,7 +163,7 @@ public final class FaultProcess {
     public Set<String> harmedNodes() {
         return records.windows().stream()
                 .map(window -> window.fault)
-                .filter(fault -> fault.kind().equals("membership") || FaultWindow.has(fault, FaultEffect.DAMAGES_DATA))
+                .filter(fault -> fault.kind().equals("membership") || FaultState.has(fault, FaultEffect.DAMAGES_DATA))
                 .flatMap(fault -> fault.targets().stream())
                 .collect(Collectors.toSet());
     }
@@ -175,7 +176,7 @@ public final class FaultProcess {
      */
     public Generator operations(Duration timeLimit) {
         Predicate<PlanEntry> isFinal = entry -> pacing.isFinal(entry, timeLimit);
-        Generator timed = FaultSchedule.of(plan, timeLimit, injector::untilHeal, isFinal);
+        Generator timed = FaultPlanGenerator.of(plan, timeLimit, injector::untilHeal, isFinal);
         if (!pacing.firstFault().isZero()) {
             timed = Generators.then(Generators.sleep(pacing.firstFault()), timed);
         }
@@ -190,7 +191,7 @@ public final class FaultProcess {
         }
         timed = bursts == null ? timed : bursts.following(timed);
         injector.start(timeLimit, isFinal);
-        return triggers.isEmpty() ? timed : Generators.together(timed, new TriggeredSteps(triggers));
+        return triggers.isEmpty() ? timed : Generators.together(timed, new TriggeredFaultGenerator(triggers));
     }
 
     /**
@@ -199,8 +200,8 @@ public final class FaultProcess {
      * @param announce receives the missing faults when the load goes on for them
      * @param missingKinds whether the load goes on for missing kinds too, and not only for the final restarts
      */
-    public LoadExtension extension(Duration timeLimit, boolean missingKinds, Consumer<List<String>> announce) {
-        return new LoadExtension(
+    public MissingFaultExtension extension(Duration timeLimit, boolean missingKinds, Consumer<List<String>> announce) {
+        return new MissingFaultExtension(
                 plan,
                 missingKinds,
                 entry -> pacing.isFinal(entry, timeLimit),
@@ -276,7 +277,7 @@ public final class FaultProcess {
     }
 
     private boolean isGradualActive() {
-        return active.windows().stream().anyMatch(FaultWindow::isGradual);
+        return active.windows().stream().anyMatch(FaultState::isGradual);
     }
 
     private List<Fault> imminent() {
@@ -342,7 +343,7 @@ public final class FaultProcess {
                     (value == null ? active.latest() : active.find(number(value)))
                             .map(this::heal)
                             .orElse("nothing to heal");
-                case LoadRecord.RESUME -> describe(awaitRecovery());
+                case LoadWaitsRecord.RESUME -> describe(awaitRecovery());
                 case "recover" -> recover();
                 default -> throw new IllegalArgumentException("no fault function " + function);
             };
@@ -356,7 +357,7 @@ public final class FaultProcess {
         return Completion.ok(result);
     }
 
-    private String heal(FaultWindow window) {
+    private String heal(FaultState window) {
         String result = healer.heal(window, ending);
         if (!ending) {
             injector.healed(window.planned);

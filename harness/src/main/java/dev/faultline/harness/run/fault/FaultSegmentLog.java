@@ -14,10 +14,10 @@ import java.util.Optional;
 final class FaultSegmentLog {
     private final Map<String, Fault> active = new LinkedHashMap<>();
     private final Map<String, List<Segment>> byFault = new HashMap<>();
-    private Quorums quorums = Quorums.of(Topology.NONE, List.of(), 1);
+    private QuorumCalculator quorums = QuorumCalculator.of(Topology.NONE, List.of(), 1);
 
     /** @param at the time of the fault's first command */
-    synchronized void begins(String name, Fault fault, Quorums current, long at) {
+    synchronized void begins(String name, Fault fault, QuorumCalculator current, long at) {
         close(at);
         quorums = current;
         active.put(name, fault);

@@ -5,7 +5,7 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.action.ActionFault;
-import dev.faultline.harness.fault.internal.trigger.Triggers;
+import dev.faultline.harness.fault.internal.trigger.TriggerDispatcher;
 import dev.faultline.harness.fault.process.Revival;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
@@ -30,8 +30,8 @@ final class Healer {
     private final Watch watch;
     private final RecoveryWatch recoveryWatch;
     private final ActiveFaults active;
-    private final Triggers triggers;
-    private final FaultRecords records;
+    private final TriggerDispatcher triggers;
+    private final FaultRecorder records;
     private final FailedRestartDetector restarts;
 
     /**
@@ -47,8 +47,8 @@ final class Healer {
             Watch watch,
             RecoveryWatch recoveryWatch,
             ActiveFaults active,
-            Triggers triggers,
-            FaultRecords records,
+            TriggerDispatcher triggers,
+            FaultRecorder records,
             FailedRestartDetector restarts) {
         this.field = clock.field();
         this.clock = clock;
@@ -68,7 +68,7 @@ final class Healer {
      *
      * @param ending whether the run was stopped early, so that nothing is awaited but the heal itself
      */
-    String heal(FaultWindow window, boolean ending) {
+    String heal(FaultState window, boolean ending) {
         long holdEnd = clock.now() + (ending ? 0 : window.overlap);
         if (!(window.fault instanceof ActionFault action
                 && action.ofKind().action().isMaintenance())) {
@@ -113,12 +113,12 @@ final class Healer {
     }
 
     /** The network is slow to inspect, so in a rapid run a crash leaves that to the next fault of another kind, or to the end. */
-    private void inspect(FaultWindow healed) {
+    private void inspect(FaultState healed) {
         String name = healed.planned.name();
         watch.check("after " + name, name, active.expectedDown(), !active.isHealedAtOnce(healed.fault));
     }
 
-    private void undo(FaultWindow window) {
+    private void undo(FaultState window) {
         Await.until(
                 field.clock(),
                 field.timeout(HEAL_TIMEOUT),
@@ -142,8 +142,8 @@ final class Healer {
     }
 
     /** Does what had to wait for the last heal of a group, and then waits for recovery. */
-    private void endGroup(FaultWindow last, boolean ending) {
-        List<FaultWindow> earlier =
+    private void endGroup(FaultState last, boolean ending) {
+        List<FaultState> earlier =
                 active.endGroup().stream().filter(window -> window != last).toList();
         // A failed injection is undone by restoring the whole cluster, which would have healed the other faults too.
         earlier.stream().filter(window -> window.healAttempts == 0).forEach(this::undo);
@@ -160,7 +160,7 @@ final class Healer {
     }
 
     /** Nodes that were restarted during other faults must answer once those are healed. */
-    private void awaitAnswers(FaultWindow window) {
+    private void awaitAnswers(FaultState window) {
         try {
             new Revival(field.among(active.viewOfHealed(window)))
                     .awaitAnswers(window.fault.restarted().stream()
@@ -171,7 +171,7 @@ final class Healer {
         }
     }
 
-    private boolean tryHeal(FaultWindow window) {
+    private boolean tryHeal(FaultState window) {
         window.healAttempts++;
         try {
             if (window.injection != null) {
@@ -188,7 +188,7 @@ final class Healer {
         }
     }
 
-    private void prove(FaultWindow window) {
+    private void prove(FaultState window) {
         if (window.injection == null || window.unseen) {
             return;
         }

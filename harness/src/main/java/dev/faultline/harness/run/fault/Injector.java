@@ -13,8 +13,8 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.kill.UnsyncedKill;
+import dev.faultline.harness.fault.internal.trigger.TriggerDispatcher;
 import dev.faultline.harness.fault.internal.trigger.TriggeredFault;
-import dev.faultline.harness.fault.internal.trigger.Triggers;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.system.internal.ServesOneApplication;
 import dev.faultline.harness.time.Await;
@@ -46,10 +46,10 @@ final class Injector {
     private final IntUnaryOperator quorum;
     private final Watch watch;
     private final ActiveFaults active;
-    private final Triggers triggers;
-    private final FaultRecords records;
+    private final TriggerDispatcher triggers;
+    private final FaultRecorder records;
     private final FaultPacer pacer;
-    private final PlanClock planClock;
+    private final PausablePlanClock planClock;
     private volatile Predicate<PlanEntry> isFinal = entry -> false;
     private final Map<Integer, Supplier<String>> chosen = new ConcurrentHashMap<>();
     private volatile long loadEnd = Long.MAX_VALUE;
@@ -60,10 +60,10 @@ final class Injector {
             IntUnaryOperator quorum,
             Watch watch,
             ActiveFaults active,
-            Triggers triggers,
-            FaultRecords records,
+            TriggerDispatcher triggers,
+            FaultRecorder records,
             FaultPacer pacer,
-            PlanClock planClock) {
+            PausablePlanClock planClock) {
         this.planClock = planClock;
         this.pacer = pacer;
         this.field = clock.field();
@@ -178,7 +178,7 @@ final class Injector {
 
     private String injectScheduled(Scheduled entry) {
         List<String> early = entry.needsLeader() ? List.of() : field.leaders(topology);
-        clock.awaitTime(entry.at().toNanos(), FaultSchedule.AHEAD);
+        clock.awaitTime(entry.at().toNanos(), FaultPlanGenerator.AHEAD);
         List<String> leaders =
                 entry.needsLeader() ? awaitLeaders(known -> !entry.lacksLeader(triggers.roles(known, null))) : early;
         return begin(entry, entry.resolve(triggers.roles(leaders, null)), leaders, null);
@@ -201,14 +201,14 @@ final class Injector {
         if (conflict.isPresent()) {
             throw new IllegalStateException(planned.name() + " (" + fault.description() + "): " + conflict.get());
         }
-        Quorums quorums = quorums();
+        QuorumCalculator quorums = quorums();
         List<Fault> all =
                 Stream.concat(active.faults().stream(), Stream.of(fault)).toList();
         // A recorded leader that does not work counts as deposed, but the loss of a balancer causes no election.
         List<String> atStake =
                 leaders.stream().filter(node -> !quorums.isOnlyIdle(node, all)).toList();
-        FaultWindow window =
-                new FaultWindow(planned, fault, atStake, quorums.ledBy(leaders).left(List.of(fault)), clock.now());
+        FaultState window =
+                new FaultState(planned, fault, atStake, quorums.ledBy(leaders).left(List.of(fault)), clock.now());
         window.firing = firing;
         window.untilHeal = planned.hold();
         boolean startsGroup = active.isBetweenGroups();
@@ -249,12 +249,12 @@ final class Injector {
     }
 
     private long endMargin() {
-        return Math.min(FaultWindow.TOLERANCE_NANOS, loadEnd / 10);
+        return Math.min(FaultState.TOLERANCE_NANOS, loadEnd / 10);
     }
 
     /** A fault that follows another step closely does not wait for the network's inspection, which its heal makes up for. */
     private void inspectBefore(PlanEntry planned, long now) {
-        List<FaultWindow> windows = records.windows();
+        List<FaultState> windows = records.windows();
         boolean recent = false;
         if (!windows.isEmpty()) {
             Long healed = windows.get(windows.size() - 1).healEnd;
@@ -269,9 +269,9 @@ final class Injector {
         return field.leaders(topology);
     }
 
-    private Quorums quorums() {
+    private QuorumCalculator quorums() {
         List<String> nodes = field.cluster().names();
-        return Quorums.of(field.system().topology(nodes), nodes, quorum.applyAsInt(nodes.size()))
+        return QuorumCalculator.of(field.system().topology(nodes), nodes, quorum.applyAsInt(nodes.size()))
                 .needingAll(field.system() instanceof ServesOneApplication);
     }
 

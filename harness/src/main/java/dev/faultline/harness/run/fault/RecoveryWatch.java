@@ -1,6 +1,6 @@
 package dev.faultline.harness.run.fault;
 
-import dev.faultline.harness.client.internal.OverdueRequests;
+import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.limit.ResourceLimitHealer;
@@ -127,7 +127,8 @@ final class RecoveryWatch {
 
     /** The earlier result, unless the system was recovered then and no longer is when the open requests have ended. */
     Recovery confirm(Recovery earlier, Duration maxWait, BooleanSupplier requestsEnded) {
-        Await.until(field.clock(), OverdueRequests.OPEN_MAX, POLL, () -> hurry || requestsEnded.getAsBoolean());
+        Await.until(
+                field.clock(), TimedOutConnectionHolder.OPEN_MAX, POLL, () -> hurry || requestsEnded.getAsBoolean());
         return earlier.recoveredAt() == null || await(maxWait)
                 ? earlier
                 : new Recovery(earlier.healedAt(), null, earlier.criterion(), problem);

@@ -30,7 +30,7 @@ final class RestartSupervisor {
 
     private final Field field;
     private final Supplier<List<Fault>> imminent;
-    private final StartingNodes starting;
+    private final RestartingNodes starting;
     private final Map<String, SupervisedNode> nodes;
 
     /** Unlike the active faults, these include a fault that is being healed. */
@@ -40,7 +40,7 @@ final class RestartSupervisor {
     private @Nullable String lastFault;
 
     /** @param imminent the faults whose trigger has fired, and may already have stopped their targets */
-    RestartSupervisor(Field field, RunFolder folder, Supplier<List<Fault>> imminent, StartingNodes starting) {
+    RestartSupervisor(Field field, RunFolder folder, Supplier<List<Fault>> imminent, RestartingNodes starting) {
         this.field = field;
         this.imminent = imminent;
         this.starting = starting;

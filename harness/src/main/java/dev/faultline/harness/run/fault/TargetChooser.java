@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param allowed whether the nodes that are still recovering leave room for a fault
  */
 record TargetChooser(
-        FaultPlan plan, List<String> nodes, List<String> leaders, Quorums quorums, Predicate<Fault> allowed) {
+        FaultPlan plan, List<String> nodes, List<String> leaders, QuorumCalculator quorums, Predicate<Fault> allowed) {
     private static final int DRAWS = 24;
 
     /** The first variant that also leaves room for the next fault of its group, else the first that fits; empty if none fits. */

@@ -28,7 +28,7 @@ public record AlertFigures(
         long observedUntil,
         List<Alert> alerts,
         List<Gap> gaps,
-        List<Burst> bursts,
+        List<LoadBurst> bursts,
         List<String> early,
         List<OfFault> faults) {
 

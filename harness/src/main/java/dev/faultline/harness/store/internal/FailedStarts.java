@@ -1,6 +1,6 @@
 package dev.faultline.harness.store.internal;
 
-import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import java.nio.file.Files;
@@ -53,9 +53,12 @@ public record FailedStarts(
          * @param log the end of that log now
          */
         public static Failure of(String node, String after, String how, List<String> earlier, List<String> log) {
-            List<String> added = LogText.added(earlier, log);
-            List<String> kept = added.isEmpty() ? LogText.lastMessages(log, LINES) : LogText.summary(added, LINES);
-            return new Failure(node, after, how, kept, LogText.firstError(added).orElse(null));
+            List<String> added = LogLineClassifier.added(earlier, log);
+            List<String> kept = added.isEmpty()
+                    ? LogLineClassifier.lastMessages(log, LINES)
+                    : LogLineClassifier.summary(added, LINES);
+            return new Failure(
+                    node, after, how, kept, LogLineClassifier.firstError(added).orElse(null));
         }
 
         public Failure {

@@ -25,9 +25,9 @@ public record OwnLoadRecord(List<Load> loads, boolean withoutClient) {
      * @param replies its HTTP replies after the recovery; null if they showed nothing, or an older release did not store them
      */
     public record Load(
-            String name, List<Run> runs, List<Sample> traffic, Ending ending, LoadRecord.@Nullable Kind replies) {
+            String name, List<Run> runs, List<Sample> traffic, Ending ending, LoadWaitsRecord.@Nullable Kind replies) {
         public Load {
-            name = CheckRecord.line(name);
+            name = CheckResultRecord.line(name);
             runs = List.copyOf(runs);
             traffic = List.copyOf(traffic);
             Objects.requireNonNull(ending, "ending");
@@ -53,7 +53,7 @@ public record OwnLoadRecord(List<Load> loads, boolean withoutClient) {
     /** @param summary the exit code and the last line of output */
     public record Run(long from, long to, boolean ok, String summary) {
         public Run {
-            summary = CheckRecord.line(summary);
+            summary = CheckResultRecord.line(summary);
         }
     }
 

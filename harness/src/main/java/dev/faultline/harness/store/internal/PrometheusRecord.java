@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param node the node that it ran on; null if it ran beside the nodes, where no fault reaches it
  * @param scrapeDelay the longest interval plus timeout of a target's scrapes, in nanoseconds
  * @param rules alerting and recording rules
- * @param plots the expressions that {@link SeriesSample#plot} refers to
+ * @param plots the expressions that {@link PrometheusSample#plot} refers to
  * @param warnings what the user was warned of before the load
  */
 public record PrometheusRecord(

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 public record SingleTestHistory(String test, List<Session> sessions) {
 
     /** The results of the test in one command, such as a nightly run. */
-    public record Session(Instant began, List<TestResult> results) {
+    public record Session(Instant began, List<TestHistoryEntry> results) {
         /** The date in UTC. */
         public String day() {
             return began.toString().replaceFirst("T.*", "");
         }
 
-        public Stream<TestResult> failures() {
+        public Stream<TestHistoryEntry> failures() {
             return results.stream().filter(result -> !result.passed());
         }
 
@@ -37,9 +37,9 @@ public record SingleTestHistory(String test, List<Session> sessions) {
         }
 
         /** The stored runs, with the failed ones first. */
-        public Stream<TestResult.Run> examples() {
+        public Stream<TestHistoryEntry.Run> examples() {
             return results.stream()
-                    .sorted(Comparator.comparing(TestResult::passed))
+                    .sorted(Comparator.comparing(TestHistoryEntry::passed))
                     .flatMap(result -> Stream.ofNullable(result.first()));
         }
 
@@ -55,7 +55,7 @@ public record SingleTestHistory(String test, List<Session> sessions) {
             return images;
         }
 
-        private Stream<TestResult> showing(String verdict, String symptom) {
+        private Stream<TestHistoryEntry> showing(String verdict, String symptom) {
             return failures()
                     .filter(result ->
                             result.verdict().equals(verdict) && symptoms(result).anyMatch(symptom::equals));
@@ -75,8 +75,8 @@ public record SingleTestHistory(String test, List<Session> sessions) {
         }
     }
 
-    static SingleTestHistory of(String test, List<TestResult> results, int sessionsMax) {
-        Map<Instant, List<TestResult>> byStart = results.stream()
+    static SingleTestHistory of(String test, List<TestHistoryEntry> results, int sessionsMax) {
+        Map<Instant, List<TestHistoryEntry>> byStart = results.stream()
                 .collect(Collectors.groupingBy(
                         result -> Instant.parse(result.began()), TreeMap::new, Collectors.toList()));
         return new SingleTestHistory(
@@ -102,8 +102,11 @@ public record SingleTestHistory(String test, List<Session> sessions) {
                 + runs(sessions, session -> session.results().stream());
     }
 
-    private static long runs(List<Session> sessions, Function<Session, Stream<TestResult>> results) {
-        return sessions.stream().flatMap(results).mapToLong(TestResult::runs).sum();
+    private static long runs(List<Session> sessions, Function<Session, Stream<TestHistoryEntry>> results) {
+        return sessions.stream()
+                .flatMap(results)
+                .mapToLong(TestHistoryEntry::runs)
+                .sum();
     }
 
     /** Symptoms that came and went together form one problem. The most recently seen come first, and among them the newest. */
@@ -123,7 +126,7 @@ public record SingleTestHistory(String test, List<Session> sessions) {
                 .map(group -> problem(group.getKey(), group.getValue()));
     }
 
-    private static Stream<String> symptoms(TestResult result) {
+    private static Stream<String> symptoms(TestHistoryEntry result) {
         return result.symptoms().isEmpty() ? Stream.of("was not expected") : result.symptoms().stream();
     }
 

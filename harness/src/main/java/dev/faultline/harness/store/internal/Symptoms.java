@@ -1,7 +1,7 @@
 package dev.faultline.harness.store.internal;
 
 import dev.faultline.checkers.sanity.LogPatterns;
-import dev.faultline.harness.internal.legacy.OldRecords;
+import dev.faultline.harness.internal.legacy.OldRecordInference;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
@@ -88,7 +88,7 @@ public final class Symptoms {
     /** Each undecided check has its own symptom, so that a known one cannot hide another. */
     private static String ofCause(VerdictRecord.Reason cause) {
         Optional<String> check =
-                cause.claim() == null ? OldRecords.check(cause.sentence()) : Optional.ofNullable(cause.check());
+                cause.claim() == null ? OldRecordInference.check(cause.sentence()) : Optional.ofNullable(cause.check());
         return ofCause(cause.code(), check.orElse(null));
     }
 

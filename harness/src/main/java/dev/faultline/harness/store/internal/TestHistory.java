@@ -56,16 +56,16 @@ public final class TestHistory {
 
     private final int unreadableLines;
 
-    public TestHistory(Collection<TestResult> results) {
+    public TestHistory(Collection<TestHistoryEntry> results) {
         this(results, 0);
     }
 
-    private TestHistory(Collection<TestResult> results, int unreadableLines) {
+    private TestHistory(Collection<TestHistoryEntry> results, int unreadableLines) {
         this.unreadableLines = unreadableLines;
-        Map<List<Object>, TestResult> distinct = new LinkedHashMap<>();
+        Map<List<Object>, TestHistoryEntry> distinct = new LinkedHashMap<>();
         results.forEach(result -> distinct.merge(result.key(), result, (a, b) -> a.runs() >= b.runs() ? a : b));
         distinct.values().stream()
-                .collect(Collectors.groupingBy(TestResult::test))
+                .collect(Collectors.groupingBy(TestHistoryEntry::test))
                 .forEach((test, all) -> tracks.put(test, SingleTestHistory.of(test, all, SESSIONS_PER_TEST_MAX)));
     }
 
@@ -78,7 +78,7 @@ public final class TestHistory {
         Path file = file(results);
         return UncheckedIo.get("cannot read " + file, () -> {
             List<String> lines = Files.exists(file) ? lines(Files.readAllBytes(file)) : List.of();
-            List<TestResult> parsed = lines.stream()
+            List<TestHistoryEntry> parsed = lines.stream()
                     .filter(line -> line.length() <= LINE_CHARS_MAX)
                     .flatMap(TestHistory::parse)
                     .toList();
@@ -105,11 +105,11 @@ public final class TestHistory {
                                 + " of test-history.jsonl as damaged, too long or in a newer format. Each result must be on one line.");
     }
 
-    private static Stream<TestResult> parse(String line) {
+    private static Stream<TestHistoryEntry> parse(String line) {
         try {
             JsonNode json = MAPPER.readTree(line);
             return json.path("format").asInt() == 1
-                    ? Stream.of(MAPPER.treeToValue(json, TestResult.class))
+                    ? Stream.of(MAPPER.treeToValue(json, TestHistoryEntry.class))
                     : Stream.empty();
         } catch (JsonProcessingException e) {
             LOG.debug("skipping a damaged line of the test history", e);
@@ -118,13 +118,13 @@ public final class TestHistory {
     }
 
     /** Appends results. A lock excludes other threads and processes. A file that outgrows its limit loses its oldest results. */
-    public static void append(Path results, Collection<TestResult> added) {
+    public static void append(Path results, Collection<TestHistoryEntry> added) {
         replace(results, List.of(), added);
     }
 
     /** Like {@link #append}, but first removes the lines that have the key of a withdrawn result. */
     public static synchronized void replace(
-            Path results, Collection<TestResult> withdrawn, Collection<TestResult> added) {
+            Path results, Collection<TestHistoryEntry> withdrawn, Collection<TestHistoryEntry> added) {
         Path file = file(results);
         try (FileChannel lock = FileChannel.open(
                 results.resolve(".history.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -137,7 +137,7 @@ public final class TestHistory {
                 if (out.length() > 0 && out.read() != '\n') {
                     out.write('\n');
                 }
-                for (TestResult result : added) {
+                for (TestHistoryEntry result : added) {
                     out.write(line(result));
                 }
             }
@@ -149,15 +149,15 @@ public final class TestHistory {
         }
     }
 
-    private static void rewrite(Path results, Collection<TestResult> withdrawn, int bytesMax) throws IOException {
-        List<TestResult> newestFirst = read(results).tracks().stream()
+    private static void rewrite(Path results, Collection<TestHistoryEntry> withdrawn, int bytesMax) throws IOException {
+        List<TestHistoryEntry> newestFirst = read(results).tracks().stream()
                 .flatMap(track -> track.sessions().stream())
                 .sorted(Comparator.comparing(SingleTestHistory.Session::began).reversed())
                 .flatMap(session -> session.results().stream())
-                .filter(result -> withdrawn.stream().map(TestResult::key).noneMatch(result.key()::equals))
+                .filter(result -> withdrawn.stream().map(TestHistoryEntry::key).noneMatch(result.key()::equals))
                 .toList();
         ByteArrayOutputStream kept = new ByteArrayOutputStream();
-        for (TestResult result : newestFirst) {
+        for (TestHistoryEntry result : newestFirst) {
             byte[] line = line(result);
             if (kept.size() + line.length > bytesMax) {
                 break;
@@ -168,7 +168,7 @@ public final class TestHistory {
         Files.move(part, file(results), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static byte[] line(TestResult result) throws IOException {
+    private static byte[] line(TestHistoryEntry result) throws IOException {
         return (BEGINNING + MAPPER.writeValueAsString(result).substring(1) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 

@@ -2,8 +2,8 @@ package dev.faultline.harness.system.internal;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
-import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord.When;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

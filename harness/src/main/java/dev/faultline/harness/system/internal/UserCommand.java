@@ -103,7 +103,7 @@ public record UserCommand(
                         .map(each -> each.getHostString() + ":" + each.getPort())
                         .collect(Collectors.joining(",")));
         return service.isEmpty()
-                ? ProcessGroup.run(command, directory, environment, timeout)
+                ? ProcessGroupRunner.run(command, directory, environment, timeout)
                 : inContainer(container(cluster), command, environment, timeout);
     }
 

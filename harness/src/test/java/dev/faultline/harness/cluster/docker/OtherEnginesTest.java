@@ -177,7 +177,7 @@ class OtherEnginesTest {
     void what_an_engine_does_not_limit_it_need_not_unlimit() {
         engine.on("GET /containers/n1/json", 200, "{\"HostConfig\": {}}");
         engine.on("POST /containers/n1/update", 404, "Not Found");
-        Resources resources = new ContainerResources(
+        Resources resources = new CgroupLimitSetter(
                 Engine.connect(List.of(engine.address())), new StagedClock(), name -> name, name -> Optional.empty());
         Node node = node();
 
@@ -198,7 +198,7 @@ class OtherEnginesTest {
         engine.on("POST /containers/guest/update", 200, "{}");
         engine.onFirst(
                 "POST /containers/guest/update", 500, "{\"message\": \"cannot update a stopped container: unknown\"}");
-        Resources resources = new ContainerResources(
+        Resources resources = new CgroupLimitSetter(
                 Engine.connect(List.of(engine.address())),
                 new StagedClock(),
                 name -> name,
@@ -220,7 +220,7 @@ class OtherEnginesTest {
                 "{\"HostConfig\": {\"Memory\": 1000, \"MemorySwap\": 2000, \"CpuPeriod\": 0, \"CpuQuota\": 50000}}");
         engine.on("POST /containers/n1/update", 200, "{}");
         engine.on("GET /info", 200, "{\"MemTotal\": 9000}");
-        Resources resources = new ContainerResources(
+        Resources resources = new CgroupLimitSetter(
                 Engine.connect(List.of(engine.address())), new StagedClock(), name -> name, name -> Optional.empty());
 
         resources.limitMemory(node(), 100);
@@ -235,7 +235,7 @@ class OtherEnginesTest {
     void a_guest_that_a_limit_has_killed_needs_no_reader_of_files_any_more() {
         engine.on("POST /containers/guest/exec", 409, "{\"message\": \"container guest is not running\"}");
         engine.on("GET /containers/guest/json", 200, "{\"State\": {\"Running\": false, \"OOMKilled\": true}}");
-        Resources resources = new ContainerResources(
+        Resources resources = new CgroupLimitSetter(
                 Engine.connect(List.of(engine.address())),
                 new StagedClock(),
                 name -> name,

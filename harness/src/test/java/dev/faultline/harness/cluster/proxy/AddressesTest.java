@@ -14,7 +14,7 @@ class AddressesTest {
     void each_family_gets_the_rules_for_its_own_addresses_and_for_any_address() {
         plan.addPeer("n2", "10.0.0.12");
         plan.cover(Map.of("n2", List.of("10.0.0.12", "fd00::2")));
-        String rules = IptablesRules.redirects(plan.specs(), "0.0.0.0/0");
+        String rules = IptablesRestoreScript.redirects(plan.specs(), "0.0.0.0/0");
 
         assertThat(IpFamily.V4.select(rules))
                 .contains("-d 10.0.0.12", "-s 0.0.0.0/0", "COMMIT")

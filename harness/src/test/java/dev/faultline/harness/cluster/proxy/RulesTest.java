@@ -11,7 +11,7 @@ class RulesTest {
 
     @Test
     void our_chains_come_first_in_nat_and_mangle() {
-        assertThat(IptablesRules.chains()).isEqualTo("""
+        assertThat(IptablesRestoreScript.chains()).isEqualTo("""
             *nat
             :FAULTLINE_PEERS - [0:0]
             :FAULTLINE_CLIENTS - [0:0]
@@ -32,7 +32,7 @@ class RulesTest {
     @Test
     void clients_and_peers_are_led_to_proxies_and_the_proxy_itself_is_not() {
         plan.addPeer("n2", "10.0.0.12");
-        assertThat(IptablesRules.redirects(plan.specs(), "10.0.0.1")).isEqualTo("""
+        assertThat(IptablesRestoreScript.redirects(plan.specs(), "10.0.0.1")).isEqualTo("""
             *nat
             -A FAULTLINE_CLIENTS -s 10.0.0.1 -p tcp --dport 2379 -j REDIRECT --to-ports 20001
             -A FAULTLINE_CLIENTS -s 10.0.0.1 -p tcp --dport 7471 -j REDIRECT --to-ports 20002
@@ -44,27 +44,28 @@ class RulesTest {
 
     @Test
     void a_cut_names_only_the_peer() {
-        List<IptablesRules.Drop> drops =
-                List.of(new IptablesRules.Drop(true, "10.0.0.12"), new IptablesRules.Drop(false, "10.0.0.13"));
-        assertThat(IptablesRules.cut(drops)).isEqualTo("""
+        List<IptablesRestoreScript.Drop> drops = List.of(
+                new IptablesRestoreScript.Drop(true, "10.0.0.12"), new IptablesRestoreScript.Drop(false, "10.0.0.13"));
+        assertThat(IptablesRestoreScript.cut(drops)).isEqualTo("""
             *mangle
             -A FAULTLINE_OUT -d 10.0.0.12 -j DROP
             -A FAULTLINE_IN -s 10.0.0.13 -j DROP
             COMMIT
             """);
-        assertThat(IptablesRules.mend(drops)).isEqualTo(IptablesRules.cut(drops).replace("-A ", "-D "));
+        assertThat(IptablesRestoreScript.mend(drops))
+                .isEqualTo(IptablesRestoreScript.cut(drops).replace("-A ", "-D "));
     }
 
     @Test
     void losses_take_the_place_of_those_there_were_in_one_go() {
-        assertThat(IptablesRules.losses(List.of(new IptablesRules.Loss("10.0.0.12", 0.3))))
+        assertThat(IptablesRestoreScript.losses(List.of(new IptablesRestoreScript.Loss("10.0.0.12", 0.3))))
                 .isEqualTo("""
             *mangle
             -F FAULTLINE_LOSS
             -A FAULTLINE_LOSS -s 10.0.0.12 -m statistic --mode random --probability 0.300000 -j DROP
             COMMIT
             """);
-        assertThat(IptablesRules.losses(List.of())).isEqualTo("*mangle\n-F FAULTLINE_LOSS\nCOMMIT\n");
-        assertThat(IptablesRules.mendAll()).contains("-F FAULTLINE_LOSS\n");
+        assertThat(IptablesRestoreScript.losses(List.of())).isEqualTo("*mangle\n-F FAULTLINE_LOSS\nCOMMIT\n");
+        assertThat(IptablesRestoreScript.mendAll()).contains("-F FAULTLINE_LOSS\n");
     }
 }

@@ -116,7 +116,8 @@ class ClockInjectionTest {
         cluster.host("n2").start();
         cluster.clock.pass(Duration.ofSeconds(5));
         injection.observe();
-        assertThat(NodeClock.of(cluster.node("n2"), cluster.host("n2").process().orElseThrow())
+        assertThat(ProcessClock.of(
+                                cluster.node("n2"), cluster.host("n2").process().orElseThrow())
                         .read()
                         .off())
                 .isEqualTo(Duration.ofMinutes(1));
@@ -223,7 +224,8 @@ class ClockInjectionTest {
     void a_restoration_sets_clocks_right_that_nobody_remembers() {
         move(MINUTE);
         dev.faultline.harness.fault.catalogue.Faults.restore(cluster.field);
-        assertThat(NodeClock.of(cluster.node("n2"), cluster.host("n2").process().orElseThrow())
+        assertThat(ProcessClock.of(
+                                cluster.node("n2"), cluster.host("n2").process().orElseThrow())
                         .read()
                         .off())
                 .isZero();

@@ -10,8 +10,8 @@ import dev.faultline.harness.report.SyntheticNodes;
 import dev.faultline.harness.report.SyntheticRun;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.NodeSamples;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.RoleSpan;
-import dev.faultline.harness.report.stored.RunData;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
@@ -36,7 +36,7 @@ class ViewerDataTest {
     private static final long SECOND = 1_000_000_000L;
     private final NodeSamples observed = new NodeSamples();
 
-    private static RunData run(NodeSamples samples) {
+    private static ReportInput run(NodeSamples samples) {
         return SyntheticNodes.with(SyntheticRun.valid(), samples);
     }
 
@@ -129,7 +129,7 @@ class ViewerDataTest {
 
     @Test
     void without_room_only_the_values_near_the_violation_stay_but_every_operation_is_counted() {
-        RunData run = SyntheticRun.valid();
+        ReportInput run = SyntheticRun.valid();
         Set<Long> wrong = Set.of(run.calls().index(run.calls().size() - 1));
         PackedOperations whole = PackedOperations.of(run, wrong, Long.MAX_VALUE);
 
@@ -157,7 +157,10 @@ class ViewerDataTest {
                 new AlertFigures(
                         prometheus, Topology.NONE, 0, 9 * SECOND, alerts, List.of(), List.of(), List.of(), List.of()));
 
-        assertThat(new BarRows(RunReader.read(folder), 9 * SECOND).rows().get(0).bars())
+        assertThat(new TimelineBarRows(RunReader.read(folder), 9 * SECOND)
+                        .rows()
+                        .get(0)
+                        .bars())
                 .extracting(Bar::label)
                 .containsExactly("pending: Down{n2}", "firing: Down{n1}");
     }

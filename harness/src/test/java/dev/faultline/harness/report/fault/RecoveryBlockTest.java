@@ -6,7 +6,7 @@ import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.SyntheticRun;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.NodeSamples;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.run.fault.KnownFaults;
 import dev.faultline.harness.store.ElectionFigures;
 import dev.faultline.harness.store.ElectionFigures.OfFault;
@@ -26,7 +26,7 @@ import dev.faultline.harness.store.MetricsRecord.Outcome;
 import dev.faultline.harness.store.PartitionFigures;
 import dev.faultline.harness.store.PartitionFigures.Asked;
 import dev.faultline.harness.store.Uptime;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,7 +90,7 @@ class RecoveryBlockTest {
                                 new Uptime(4, 5))));
     }
 
-    private static RunData run(Outcome... objectives) {
+    private static ReportInput run(Outcome... objectives) {
         return SyntheticRun.valid()
                 .with(new MetricsRecord(
                         Map.of(),
@@ -102,7 +102,7 @@ class RecoveryBlockTest {
                         null));
     }
 
-    private static ParsedPage page(RunData run) throws Exception {
+    private static ParsedPage page(ReportInput run) throws Exception {
         return ParsedPage.of(Page.render(run));
     }
 
@@ -118,13 +118,13 @@ class RecoveryBlockTest {
 
     @Test
     void overlapping_faults_share_a_row() throws Exception {
-        RunData run = SyntheticRun.valid();
+        ReportInput run = SyntheticRun.valid();
         KnownFaults known = new KnownFaults()
                 .add("kill", "n1", 1000, 5000)
                 .add("slow", "n1", 2000, 3000)
                 .add("pause", "n2", 4000, 6000);
         FaultsRecord faults = new FaultsRecord(known.windows(), null, List.of());
-        RunData overlapping = new RunData(
+        ReportInput overlapping = new ReportInput(
                 run.path(),
                 run.test(),
                 faults,
@@ -136,7 +136,7 @@ class RecoveryBlockTest {
                 new NodeSamples(),
                 MetricsRecord.none(),
                 null,
-                LoadRecord.NONE);
+                LoadWaitsRecord.NONE);
         assertThat(page(overlapping).text("recovery")).containsOnlyOnce("F1+F2+F3 kill n1 + slow n1 + pause n2");
         assertThat(page(overlapping).text("faults")).contains("F1 + F2" + "n2 n3", "F1 + F3" + "none");
     }
@@ -160,8 +160,8 @@ class RecoveryBlockTest {
                                 List.of("n1", "n2", "n3"),
                                 List.of(new Asked("write", null, new Replies(1200, 0, 0, 4))))),
                 new Recovered(2310 * MILLI, 2310 * MILLI));
-        RunData run = run();
-        RunData told = run.with(run.metrics().with(List.of(parted), List.of(), null));
+        ReportInput run = run();
+        ReportInput told = run.with(run.metrics().with(List.of(parted), List.of(), null));
         assertThat(page(told).text("recovery"))
                 .contains("after the heal; the replicas agreed 2.31 s after the heal.")
                 .contains("n4 n5, a minority: not linearizable" + "read ONE" + "13823")
@@ -172,7 +172,7 @@ class RecoveryBlockTest {
     void levels_stand_side_by_side_where_clients_asked_for_different_ones() throws Exception {
         LevelFigures one =
                 new LevelFigures("ONE", new Replies(90, 0, 10, 0), 2.5, new Replies(0, 0, 0, 0), null, "not regular");
-        RunData run = run();
+        ReportInput run = run();
         assertThat(page(run.with(run.metrics().with(List.of(), List.of(one), null)))
                         .text("recovery"))
                 .contains("ONE" + "–" + "90 of 100" + "2.5 ms" + "–" + "–" + "not regular");
@@ -186,7 +186,7 @@ class RecoveryBlockTest {
                 List.of(
                         new Takeover("F1", "n1", 4, 1200 * MILLI, 1300 * MILLI),
                         new Takeover("F2", "n4", 0, null, null)));
-        RunData run = run();
+        ReportInput run = run();
         assertThat(page(run.with(run.metrics().with(List.of(), List.of(), load)))
                         .text("load"))
                 .contains(
@@ -205,7 +205,7 @@ class RecoveryBlockTest {
                         new OfFault("F2", "n4", null, null, null, null, 2)),
                 7,
                 2);
-        RunData run = run();
+        ReportInput run = run();
         assertThat(page(run.with(run.metrics().with(elections))).text("recovery"))
                 .contains("F1" + "n1" + "350 ms, by n3" + "250 ms" + "n4" + "1.36 s" + "66.66 %" + "0")
                 .contains("F2" + "n4" + "not seen" + "not seen" + "–" + "63 ms" + "920 of 975" + "2")

@@ -209,7 +209,7 @@ class IndexTest {
         for (int i = 0; i < 10_000; i++) {
             runs.add(run(i));
         }
-        Map<String, String> pages = IndexPages.of(runs, new TestHistory(List.of()), NOW, false);
+        Map<String, String> pages = IndexPaginator.of(runs, new TestHistory(List.of()), NOW, false);
         assertThat(pages).hasSizeGreaterThan(5);
         pages.forEach((name, html) ->
                 assertThat(html.getBytes(StandardCharsets.UTF_8)).as(name).hasSizeLessThan(2_000_000));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.SyntheticRun;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.AvailabilityFigures;
 import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.FaultFigures;
@@ -24,7 +24,7 @@ class FirstScreenTest {
     private static final Replies REPLIES = new Replies(1, 0, 0, 0);
     private static final Recovered IN_TWO_SECONDS = new Recovered(2 * SECOND, 2 * SECOND);
 
-    private static ParsedPage page(RunData run) throws Exception {
+    private static ParsedPage page(ReportInput run) throws Exception {
         return ParsedPage.of(Page.render(run));
     }
 
@@ -146,7 +146,7 @@ class FirstScreenTest {
     }
 
     private static ParsedPage unknown(List<VerdictRecord.Reason> causes, ClaimRecord... claims) throws Exception {
-        RunData run = SyntheticRun.valid();
+        ReportInput run = SyntheticRun.valid();
         return page(SyntheticRun.with(
                 run,
                 new VerdictRecord(

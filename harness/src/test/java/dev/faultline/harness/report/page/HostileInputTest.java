@@ -7,7 +7,7 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.SyntheticRun;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class HostileInputTest {
     void a_key_and_a_log_line_that_are_markup_stay_text() throws Exception {
         List<String> keys = new ArrayList<>(SyntheticRun.KEYS);
         keys.replaceAll(k -> k + SCRIPT);
-        RunData run =
+        ReportInput run =
                 SyntheticRun.with(SyntheticRun.invalid(keys), List.of(SyntheticRun.logLine(9_000_000_000L, "n5", LOG)));
         String html = Page.render(run);
         ParsedPage page = ParsedPage.of(html);

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.internal.LogText.Level;
-import dev.faultline.harness.internal.StampedLine;
-import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.internal.LogLineClassifier.Level;
+import dev.faultline.harness.internal.TimestampedLogLine;
+import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.report.page.Page;
@@ -57,7 +57,7 @@ class LogReaderTest {
         Json.write(run.verdict(), new VerdictRecord("invalid", "", List.of(), findings, violations, Map.of(), 0));
     }
 
-    private RunData.Excerpt read(String... lines) throws IOException {
+    private ReportInput.Excerpt read(String... lines) throws IOException {
         Files.write(log, List.of(lines));
         return RunReader.read(run).excerpt();
     }
@@ -94,9 +94,9 @@ class LogReaderTest {
     void recorded_times_win_and_stay_with_their_lines_when_a_secret_spans_two() throws IOException {
         Secrets.add(Secret.of("reader_password", "k3y-upper-half\nk3y-lower-half"));
         List<String> lines = List.of("reader_password=k3y-upper-half\n", "k3y-lower-half\r\n", "00:00:09 a\rb");
-        try (TimedLog out = new TimedLog(log, Secrets.mask(Files.newOutputStream(log)))) {
+        try (TimestampedLogWriter out = new TimestampedLogWriter(log, Secrets.mask(Files.newOutputStream(log)))) {
             for (int i = 0; i < lines.size(); i++) {
-                TimedLog.writeLine(out, new StampedLine(ORIGIN.plusSeconds(i), lines.get(i)), UTF_8);
+                TimestampedLogWriter.writeLine(out, new TimestampedLogLine(ORIGIN.plusSeconds(i), lines.get(i)), UTF_8);
             }
         }
         assertThat(Files.readString(log)).isEqualTo("reader_password=***\n***\r\n00:00:09 a\rb");
@@ -107,7 +107,7 @@ class LogReaderTest {
 
     @Test
     void damaged_times_and_bytes_that_are_no_text_do_no_harm() throws IOException {
-        Path times = TimedLog.timesOf(log).orElseThrow();
+        Path times = TimestampedLogWriter.timesOf(log).orElseThrow();
         Files.createDirectories(times.getParent());
         Files.writeString(times, "\u00ff".repeat(16) + "\n17953", ISO_8859_1);
         Files.writeString(log, "\u00ff\n00:00:05 b\n00:00:06 c", ISO_8859_1);
@@ -136,7 +136,7 @@ class LogReaderTest {
         Files.writeString(
                 Files.createDirectories(run.clientLog(0).getParent()).resolve("client-0-replies.log"),
                 "process 3 at 10000000000 traceparent=00-" + trace + "-8448eb211c80319c-01: \n");
-        RunData.Excerpt excerpt = read(
+        ReportInput.Excerpt excerpt = read(
                 "00:00:01 INFO 150 connections",
                 "00:00:05.150 ERROR 1500 at 10.0.0.150 in store.go:150 after 150ms at 00:00:05,150",
                 "00:00:05 INFO trace_id=" + trace,
@@ -153,7 +153,7 @@ class LogReaderTest {
         for (int i = 0; i < 3_000; i++) {
             lines.add("00:00:05 INFO served " + i);
         }
-        RunData.Excerpt excerpt = read(lines.toArray(String[]::new));
+        ReportInput.Excerpt excerpt = read(lines.toArray(String[]::new));
         assertThat(excerpt.total()).isEqualTo(3_003);
         assertThat(excerpt.lines())
                 .hasSizeLessThan(1_100)
@@ -168,7 +168,7 @@ class LogReaderTest {
     @Test
     void the_lines_before_a_quoted_one_are_kept_in_their_order() throws IOException {
         verdict(List.of(new Found("logs", "invalid", "panic", Map.of("messages", List.of("panic: lost")))), List.of());
-        RunData.Excerpt excerpt =
+        ReportInput.Excerpt excerpt =
                 read("23:59:50.5 step 1", "23:59:50 step 2", "panic: lost", "00:00:05 step 3\n".repeat(2_000));
         assertThat(excerpt.lines()).extracting(LogLine::text).startsWith("step 1", "step 2", "panic: lost");
     }

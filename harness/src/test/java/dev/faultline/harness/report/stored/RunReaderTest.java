@@ -30,8 +30,8 @@ class RunReaderTest {
                 Event.invoke(0, "read-and-clear", null).at(20),
                 Event.ok(0, "read-and-clear", 1L).at(30));
 
-        assertThat(HistoryCalls.of(history, List.of("list")).reading()).containsExactly(true, false);
-        assertThat(HistoryCalls.of(history).reading()).containsExactly(false, true);
+        assertThat(HistoryToCalls.of(history, List.of("list")).reading()).containsExactly(true, false);
+        assertThat(HistoryToCalls.of(history).reading()).containsExactly(false, true);
     }
 
     @Test
@@ -64,7 +64,7 @@ class RunReaderTest {
         HistoryWriter.write(History.of(events), folder.history());
         Files.writeString(folder.history(), "{:index 1002, :type :invoke, :process 1", StandardOpenOption.APPEND);
 
-        RunData run = RunReader.readRunning(folder);
+        ReportInput run = RunReader.readRunning(folder);
 
         assertThat(run.gaps()).containsExactly(RunReader.ONLY_RECENT);
         assertThat(run.calls().functions()).containsExactly("write");

@@ -8,7 +8,7 @@ import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.report.SyntheticRun;
 import dev.faultline.harness.report.SyntheticStory;
 import dev.faultline.harness.report.page.Page;
-import dev.faultline.harness.report.stored.RunData;
+import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
@@ -84,7 +84,7 @@ class StoryBlockTest {
         assertThat(RunReader.read(folder).story()).isEqualTo(SyntheticStory.staleRead());
 
         Files.writeString(folder.story(), "{\"entries\":[{\"type\":\"message\"}]}");
-        RunData broken = RunReader.read(folder);
+        ReportInput broken = RunReader.read(folder);
         assertThat(broken.story()).isNull();
         assertThat(broken.gaps()).anyMatch(gap -> gap.startsWith("story.json could not be read"));
     }

@@ -10,8 +10,8 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Violation;
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
 import dev.faultline.harness.store.internal.EvidenceFile;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
@@ -82,17 +82,17 @@ class ViolationViewTest {
 
     @Test
     void a_false_check_shows_each_change_of_its_output() {
-        CheckRecord.append(
+        CheckResultRecord.append(
                 folder,
                 List.of(
                         result(1, Outcome.TRUE, "0"),
                         result(2, Outcome.TRUE, "0"),
                         result(3, Outcome.FALSE, "<i>"),
                         result(4, Outcome.FALSE, "7"),
-                        new CheckRecord(
+                        new CheckResultRecord(
                                 "sums",
-                                CheckRecord.When.ALWAYS,
-                                CheckRecord.Phase.CONTROL,
+                                CheckResultRecord.When.ALWAYS,
+                                CheckResultRecord.Phase.CONTROL,
                                 Outcome.FALSE,
                                 null,
                                 null,
@@ -107,10 +107,17 @@ class ViolationViewTest {
                 .doesNotContain("on purpose");
     }
 
-    private static CheckRecord result(long second, Outcome outcome, String output) {
+    private static CheckResultRecord result(long second, Outcome outcome, String output) {
         long at = second * 1_000_000_000;
-        return new CheckRecord(
-                "sums", CheckRecord.When.ALWAYS, CheckRecord.Phase.LOAD, outcome, at, at, output, List.of());
+        return new CheckResultRecord(
+                "sums",
+                CheckResultRecord.When.ALWAYS,
+                CheckResultRecord.Phase.LOAD,
+                outcome,
+                at,
+                at,
+                output,
+                List.of());
     }
 
     @Test

@@ -32,12 +32,12 @@ class FailedRestartDetectorTest {
 
     /** Waits for n1 after these faults on it, each given as its kind and shape. */
     private FailedStarts after(String faults, boolean early, IntFunction<String> errors) {
-        List<FaultWindow> windows = new ArrayList<>();
+        List<FaultState> windows = new ArrayList<>();
         for (String word : faults.split(" ", -1)) {
             String[] parts = word.split(":", -1);
             Fault fault = Faults.named(parts[0])
                     .draw(parts[1], new TreeSet<>(List.of("n1")), cluster.names(), new Seed(1).dice());
-            FaultWindow window = new FaultWindow(
+            FaultState window = new FaultState(
                     new Scheduled(windows.size() + 1, fault, Duration.ZERO, Duration.ofSeconds(1)),
                     fault,
                     List.of(),
@@ -46,7 +46,7 @@ class FailedRestartDetectorTest {
             window.injectEnd = 1L;
             windows.add(window);
         }
-        StartingNodes starting = new StartingNodes(cluster.field, new Watch(cluster.field));
+        RestartingNodes starting = new RestartingNodes(cluster.field, new Watch(cluster.field));
         FailedRestartDetector restarts = new FailedRestartDetector(
                 cluster.field,
                 windows,

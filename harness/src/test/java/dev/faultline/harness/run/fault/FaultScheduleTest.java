@@ -51,7 +51,7 @@ class FaultScheduleTest {
                             case "heal" -> 2_500;
                             default -> 1;
                         }))
-                .run(onFaults(FaultSchedule.of(plan, Duration.ofSeconds(limitSeconds))));
+                .run(onFaults(FaultPlanGenerator.of(plan, Duration.ofSeconds(limitSeconds))));
     }
 
     @Test
@@ -64,7 +64,7 @@ class FaultScheduleTest {
     /** A gap of 2 s and a hold of 5 s fill the time, and the first question never comes at the very beginning. */
     @Test
     void the_first_of_a_kind_comes_although_time_is_just_enough() {
-        Generator late = then(sleep(Duration.ofMillis(30)), FaultSchedule.of(plan(5, 5), Duration.ofSeconds(7)));
+        Generator late = then(sleep(Duration.ofMillis(30)), FaultPlanGenerator.of(plan(5, 5), Duration.ofSeconds(7)));
         assertThat(Rehearsal.with(1).run(onFaults(late)).values()).containsExactly(1, 1);
     }
 
@@ -117,7 +117,7 @@ class FaultScheduleTest {
                         onClients(repeat(Operation.of("read"))
                                 .stagger(Duration.ofMillis(50))
                                 .timeLimit(Duration.ofSeconds(40))),
-                        onFaults(FaultSchedule.of(plan, Duration.ofSeconds(40)))));
+                        onFaults(FaultPlanGenerator.of(plan, Duration.ofSeconds(40)))));
         assertThat(beside.timed().stream().filter(line -> !line.endsWith("read")))
                 .isEqualTo(alone.timed());
     }

@@ -58,7 +58,8 @@ public final class KnownFaults {
         for (Entry entry : entries) {
             events.put(
                     entry.from,
-                    () -> log.begins(name(entry), entry, Quorums.of(Topology.NONE, NODES, 2), nanos(entry.from)));
+                    () -> log.begins(
+                            name(entry), entry, QuorumCalculator.of(Topology.NONE, NODES, 2), nanos(entry.from)));
             events.put(entry.to, () -> log.ends(name(entry), nanos(entry.to)));
         }
         events.values().forEach(Runnable::run);

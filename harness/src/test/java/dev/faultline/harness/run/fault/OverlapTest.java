@@ -206,7 +206,7 @@ class OverlapTest {
     void a_stopped_run_heals_a_fault_that_waits_behind_a_slow_heal() throws InterruptedException {
         plan(kill("n1"), isolate("n2"));
         perform(1, 2);
-        try (FaultThread thread = new FaultThread(faults)) {
+        try (ThreadedFaultInvoker thread = new ThreadedFaultInvoker(faults)) {
             CompletableFuture<Void> slowStep =
                     new CompletableFuture<Void>().completeOnTimeout(null, 11, TimeUnit.SECONDS);
             CompletableFuture<Void> begun = new CompletableFuture<>();
@@ -223,7 +223,7 @@ class OverlapTest {
     @Test
     void a_run_that_ends_with_an_error_heals_every_active_fault() {
         plan(kill("n1"), isolate("n2"));
-        try (FaultThread thread = new FaultThread(faults)) {
+        try (ThreadedFaultInvoker thread = new ThreadedFaultInvoker(faults)) {
             thread.invoke(new Invocation(0, Context.FAULTS, 0, "inject", 1), done -> {});
             thread.invoke(new Invocation(0, Context.FAULTS, 0, "inject", 2), done -> {});
         }
@@ -232,11 +232,11 @@ class OverlapTest {
 
     @Test
     void a_restart_that_is_not_awaited_because_another_fault_is_due_does_not_claim_an_answer() {
-        StartingNodes starting = new StartingNodes(cluster.field, new Watch(cluster.field));
+        RestartingNodes starting = new RestartingNodes(cluster.field, new Watch(cluster.field));
         RestartSupervisor supervisor = new RestartSupervisor(cluster.field, new RunFolder(folder), List::of, starting);
         ActiveFaults active = new ActiveFaults(() -> List.of(isolate("n2")), FaultPacing.USUAL, starting, supervisor);
         Scheduled kill = new Scheduled(1, kill("n1"), Duration.ZERO, Duration.ZERO);
-        OtherFaults others = active.add(new FaultWindow(kill, kill.fault(), List.of(), List.of(), 0));
+        OtherFaults others = active.add(new FaultState(kill, kill.fault(), List.of(), List.of(), 0));
         cluster.system.answers = false;
         Injection injection = cluster.field.among(others).inject(kill.fault());
         injection.observe();
@@ -278,7 +278,7 @@ class OverlapTest {
 
     @Test
     void the_executed_schedule_keeps_an_overlap_that_is_shorter_than_the_injection_took() {
-        ExecutedSchedule schedule = new ExecutedSchedule(new RunFolder(folder), Topology.NONE);
+        ExecutedScheduleWriter schedule = new ExecutedScheduleWriter(new RunFolder(folder), Topology.NONE);
         int first = schedule.begins(isolate("n1"), 0, Duration.ofSeconds(5));
         schedule.begins(isolate("n2"), Duration.ofSeconds(6).toNanos(), Duration.ofSeconds(5));
         schedule.ends(first, Duration.ofSeconds(5).toNanos());
@@ -290,7 +290,7 @@ class OverlapTest {
     void the_executed_schedule_has_the_steps_in_their_order_however_long_each_injection_took() {
         for (int seed = 0; seed < 20; seed++) {
             Dice dice = new Seed(seed).dice();
-            ExecutedSchedule schedule = new ExecutedSchedule(new RunFolder(folder), Topology.NONE);
+            ExecutedScheduleWriter schedule = new ExecutedScheduleWriter(new RunFolder(folder), Topology.NONE);
             Map<Integer, Long> inEffectSince = new TreeMap<>();
             List<Integer> steps = new ArrayList<>();
             long now = 0;
@@ -308,7 +308,7 @@ class OverlapTest {
                 }
             }
             schedule.save();
-            assertThat(FaultGroup.of(FaultPlan.scheduled(executed())).stream()
+            assertThat(OverlapGroup.of(FaultPlan.scheduled(executed())).stream()
                             .flatMap(group -> group.steps().stream())
                             .map(step -> (step.heals() ? -1 : 1) * step.entry().number()))
                     .as("seed " + seed)

@@ -16,7 +16,7 @@ import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.process.Kill;
 import dev.faultline.harness.run.Rehearsal;
-import dev.faultline.harness.run.fault.FaultGroup.Step;
+import dev.faultline.harness.run.fault.OverlapGroup.Step;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class OverlappingPlansTest {
     private static List<List<Fault>> placed(FaultPlan plan) {
         List<List<Fault>> moments = new ArrayList<>();
         Map<Integer, Fault> active = new HashMap<>();
-        for (Step step : FaultGroup.of(plan).stream()
+        for (Step step : OverlapGroup.of(plan).stream()
                 .flatMap(group -> group.steps().stream())
                 .toList()) {
             if (step.heals()) {
@@ -52,7 +52,7 @@ class OverlappingPlansTest {
                 continue;
             }
             List<Fault> others = List.copyOf(active.values());
-            new TargetChooser(plan, NODES, List.of("n2"), Quorums.of(Topology.NONE, NODES, 3), any -> true)
+            new TargetChooser(plan, NODES, List.of("n2"), QuorumCalculator.of(Topology.NONE, NODES, 3), any -> true)
                     .place((Planned) step.entry(), others)
                     .ifPresent(planned -> {
                         Fault fault = planned.resolve(NODES, "n2");
@@ -86,7 +86,7 @@ class OverlappingPlansTest {
 
     @Test
     void groups_are_staggered_nested_or_have_one_fault_that_stays_for_two_others() {
-        List<String> orders = FaultGroup.of(plan(List.of(Share.of(Faults.named("kill"))), 2, 1)).stream()
+        List<String> orders = OverlapGroup.of(plan(List.of(Share.of(Faults.named("kill"))), 2, 1)).stream()
                 .map(group -> group.steps().stream()
                         .map(step -> (step.heals() ? "-" : "+")
                                 + (step.entry().number() - group.first().number()))
@@ -115,8 +115,8 @@ class OverlappingPlansTest {
     @Test
     void a_power_failure_is_not_drawn_where_the_active_faults_leave_no_writes() {
         Planned loss = new Planned(1, Faults.named("disk").inShape("lose"), "lose", Target.ONE, GAP, new Seed(1));
-        TargetChooser placement =
-                new TargetChooser(FaultPlan.none(), NODES, List.of(), Quorums.of(Topology.NONE, NODES, 3), any -> true);
+        TargetChooser placement = new TargetChooser(
+                FaultPlan.none(), NODES, List.of(), QuorumCalculator.of(Topology.NONE, NODES, 3), any -> true);
         assertThat(placement.place(loss, List.of(kill("n1", "n2")))).isPresent();
         assertThat(placement.place(loss, List.of(kill("n1", "n2", "n3")))).isEmpty();
     }
@@ -133,7 +133,7 @@ class OverlappingPlansTest {
     private static List<String> slowly(FaultPlan plan, int limitSeconds) {
         return Rehearsal.with(1)
                 .eachTakes(invocation -> Duration.ofSeconds(3))
-                .run(onFaults(FaultSchedule.of(plan, Duration.ofSeconds(limitSeconds))))
+                .run(onFaults(FaultPlanGenerator.of(plan, Duration.ofSeconds(limitSeconds))))
                 .invocations()
                 .stream()
                 .map(invocation -> invocation.function() + " " + invocation.value())

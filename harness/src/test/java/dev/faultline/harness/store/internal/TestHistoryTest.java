@@ -17,9 +17,9 @@ class TestHistoryTest {
     @TempDir
     Path results;
 
-    private static TestResult result(String test, int day, int runs, String image, String... symptoms) {
+    private static TestHistoryEntry result(String test, int day, int runs, String image, String... symptoms) {
         boolean passed = symptoms.length == 0;
-        return new TestResult(
+        return new TestHistoryEntry(
                 test,
                 "nightly",
                 Instant.EPOCH.plus(Duration.ofDays(day - 1)).toString(),
@@ -28,11 +28,11 @@ class TestHistoryTest {
                 List.of(symptoms),
                 runs,
                 "c" + day,
-                new TestResult.Run(
+                new TestHistoryEntry.Run(
                         "shop/" + day, day, Map.of("p99Seconds", 0.5), Map.of("api", image, "db", "0"), Map.of()));
     }
 
-    private String written(TestResult... all) throws IOException {
+    private String written(TestHistoryEntry... all) throws IOException {
         Files.deleteIfExists(TestHistory.file(results));
         TestHistory.append(results, List.of(all));
         return Files.readString(TestHistory.file(results));

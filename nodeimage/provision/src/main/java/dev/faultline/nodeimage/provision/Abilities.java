@@ -42,7 +42,7 @@ public final class Abilities {
      *     {@code connection/reset}; empty if no engine is reachable
      */
     public Map<String, String> lacking(Collection<String> kinds) {
-        Map<String, String> reasons = new TreeMap<>(new EngineLimits(machine).lacking(kinds));
+        Map<String, String> reasons = new TreeMap<>(new ResourceLimitProbe(machine).lacking(kinds));
         if (Arrays.stream(KernelCapability.values()).noneMatch(ability -> ability.isNeededBy(kinds))) {
             return reasons;
         }
@@ -59,7 +59,7 @@ public final class Abilities {
     }
 
     private Map<KernelCapability, String> byProcessor() {
-        return new Docker(machine)
+        return new DockerCli(machine)
                 .processor()
                 .filter(processor -> !WITH_CLOCK.contains(processor))
                 .map(processor -> Map.of(
@@ -69,8 +69,8 @@ public final class Abilities {
 
     /** The newest node image, which the engine lists first. */
     private Optional<String> nodeImage() {
-        return machine.run(
-                        Command.of("docker", "image", "ls", "--format", "{{.Repository}}:{{.Tag}}", "faultline/node"))
+        return machine.run(CommandSpec.of(
+                        "docker", "image", "ls", "--format", "{{.Repository}}:{{.Tag}}", "faultline/node"))
                 .out()
                 .lines()
                 .findFirst();

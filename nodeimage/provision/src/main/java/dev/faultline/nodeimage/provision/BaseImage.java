@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The Debian base of the node image: the public image, or one built locally from Debian's packages. */
-record BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
+record BaseImage(Machine machine, DockerCli docker, OsReleaseAndApt debian, Path scratch) {
     private static final String PUBLIC = "debian:bookworm-slim";
     private static final String RELEASE = "bookworm";
 
@@ -22,7 +22,7 @@ record BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
 
     private String makeInstead(String failedPull, StepRunner.Work work) {
         try {
-            if (!machine.run(Command.of("mmdebstrap", "--version")).ok()) {
+            if (!machine.run(CommandSpec.of("mmdebstrap", "--version")).ok()) {
                 installMmdebstrap(work);
             }
             work.activity("building a Debian base image");
@@ -49,8 +49,8 @@ record BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
         debian.install("mmdebstrap", "debian-archive-keyring");
     }
 
-    private static Command recipe(String target) {
-        return Command.of(
+    private static CommandSpec recipe(String target) {
+        return CommandSpec.of(
                         "mmdebstrap",
                         "--variant=minbase",
                         "--include=ca-certificates",
@@ -71,9 +71,9 @@ record BaseImage(Machine machine, Docker docker, Debian debian, Path scratch) {
     private String make() {
         Path tar = scratch.resolve("base.tar");
         try {
-            Command make = new EnvironmentProxies(machine).onto(recipe(tar.toString()));
+            CommandSpec make = new EnvironmentProxies(machine).onto(recipe(tar.toString()));
             machine.require("building a Debian base image", make);
-            Command load = Command.of("docker", "import", "--change", "CMD [\"bash\"]", tar.toString(), ours())
+            CommandSpec load = CommandSpec.of("docker", "import", "--change", "CMD [\"bash\"]", tar.toString(), ours())
                     .within(Duration.ofMinutes(5));
             machine.require("importing the Debian base image", load);
             return ours();

@@ -26,12 +26,12 @@ public final class Doctor {
 
     /** Returns the findings in dependency order. Checks that need an engine are skipped if none is reachable. */
     public List<Finding> examine() {
-        List<Finding> findings = new ArrayList<>(new HostChecks(machine).findings(checkout));
-        EngineChecks engine = new EngineChecks(machine);
+        List<Finding> findings = new ArrayList<>(new DoctorHostChecks(machine).findings(checkout));
+        DoctorEngineChecks engine = new DoctorEngineChecks(machine);
         findings.addAll(engine.reachability());
         if (engine.answers()) {
             findings.addAll(engine.contents());
-            findings.add(new EngineLimits(machine).finding());
+            findings.add(new ResourceLimitProbe(machine).finding());
             findings.addAll(new Abilities(machine).findings());
         }
         return findings;

@@ -28,13 +28,13 @@ record EngineIdentity(String name, boolean rootless, String groups, boolean armo
 
     /** Queries the engine, and returns empty if none is reachable. */
     static Optional<EngineIdentity> of(Machine machine) {
-        CommandResult version = machine.run(Command.of("docker", "version", "--format", VERSION));
+        CommandResult version = machine.run(CommandSpec.of("docker", "version", "--format", VERSION));
         if (!version.ok()) {
-            return PodmanCommand.of(machine).map(PodmanCommand::nature);
+            return PodmanDockerShim.of(machine).map(PodmanDockerShim::nature);
         }
         String[] words = version.text().split(";", 2);
         boolean podman = words.length == 2 && words[1].contains("Podman");
-        String[] info = machine.run(Command.of("docker", "info", "--format", INFO))
+        String[] info = machine.run(CommandSpec.of("docker", "info", "--format", INFO))
                 .text()
                 .split(";", 3);
         String security = info.length == 3 ? info[2] : "";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Ensures that a Docker daemon is reachable, and starts or installs one if necessary. */
-record EngineSetup(Machine machine, Docker docker, Debian debian) {
+record EngineSetup(Machine machine, DockerCli docker, OsReleaseAndApt debian) {
     private static final Path PID_FILE = Path.of("/var/run/docker.pid");
     private static final Path SYSTEMD = Path.of("/run/systemd/system");
     private static final Path LOG = Path.of("/var/log/faultline-dockerd.log");
@@ -42,7 +42,7 @@ record EngineSetup(Machine machine, Docker docker, Debian debian) {
             throw new ProvisioningException("no Docker engine answers at DOCKER_HOST=%s: start it, or unset DOCKER_HOST"
                     .formatted(elsewhere.get()));
         }
-        OtherEngines others = new OtherEngines(machine);
+        AlternativeEngineFinder others = new AlternativeEngineFinder(machine);
         others.context().ifPresent(engine -> {
             throw new ProvisioningException(
                     "no Docker engine answers at %s: start it, or run `docker context use default`".formatted(engine));
@@ -87,20 +87,20 @@ record EngineSetup(Machine machine, Docker docker, Debian debian) {
     }
 
     private boolean installed() {
-        return machine.run(Command.of("sh", "-c", "command -v docker && command -v dockerd"))
+        return machine.run(CommandSpec.of("sh", "-c", "command -v docker && command -v dockerd"))
                 .ok();
     }
 
     private void start() {
         if (machine.exists(SYSTEMD)) {
-            Command start = Command.of("systemctl", "start", "docker");
+            CommandSpec start = CommandSpec.of("systemctl", "start", "docker");
             machine.require("starting the Docker engine", start);
         } else if (!machine.runs("dockerd")) {
             if (pidFileIsStale()) {
                 machine.delete(PID_FILE);
             }
             // In a session of its own, so that it outlives this process and its terminal.
-            machine.run(Command.of("sh", "-c", "setsid nohup dockerd > " + LOG + " 2>&1 < /dev/null &"));
+            machine.run(CommandSpec.of("sh", "-c", "setsid nohup dockerd > " + LOG + " 2>&1 < /dev/null &"));
         }
         awaitAnswer();
     }

@@ -38,8 +38,8 @@ record EnvironmentProxies(Machine machine) {
     }
 
     /** Adds the variables to a command's environment. */
-    Command onto(Command command) {
-        Command handed = command;
+    CommandSpec onto(CommandSpec command) {
+        CommandSpec handed = command;
         for (Map.Entry<String, String> variable : variables().entrySet()) {
             handed = handed.with(variable.getKey(), variable.getValue());
         }

@@ -67,7 +67,7 @@ public record HostPrograms(Path folder, String processor) {
         }
 
         private String run(String... words) {
-            Command command = Command.of(words).within(Duration.ofMinutes(2));
+            CommandSpec command = CommandSpec.of(words).within(Duration.ofMinutes(2));
             return machine.require("copying programs from an image", command).text();
         }
     }

@@ -24,15 +24,16 @@ public final class ImageFolder {
 
     /** Docker copies files only from containers, so this creates one but never starts it. */
     static void copy(Machine machine, String image, String folder, Path to) {
-        CommandResult created = machine.run(
-                Command.of("docker", "create", "--entrypoint", "none", image).within(TIMEOUT));
+        CommandResult created = machine.run(CommandSpec.of("docker", "create", "--entrypoint", "none", image)
+                .within(TIMEOUT));
         if (!created.ok()) {
             throw new ProvisioningException("image " + image + " cannot be read: " + created.lastLine());
         }
         String container = created.text();
-        CommandResult copied = machine.run(Command.of("docker", "cp", container + ":" + folder + "/.", to.toString())
-                .within(TIMEOUT));
-        CommandResult removed = machine.run(Command.of("docker", "rm", "--volumes", container));
+        CommandResult copied =
+                machine.run(CommandSpec.of("docker", "cp", container + ":" + folder + "/.", to.toString())
+                        .within(TIMEOUT));
+        CommandResult removed = machine.run(CommandSpec.of("docker", "rm", "--volumes", container));
         if (!copied.ok()) {
             throw new ProvisioningException(folder + " of image " + image + " cannot be read: " + copied.lastLine());
         }

@@ -65,14 +65,14 @@ final class KernelProbe {
     static CommandResult start(Machine machine, String nodeImage) {
         List<String> words = new ArrayList<>(OF_EVERY_NODE);
         words.addAll(List.of("--entrypoint", "true", nodeImage));
-        return machine.run(Command.of(words.toArray(String[]::new)).within(TIMEOUT));
+        return machine.run(CommandSpec.of(words.toArray(String[]::new)).within(TIMEOUT));
     }
 
-    private static Command container(String nodeImage, List<String> more) {
+    private static CommandSpec container(String nodeImage, List<String> more) {
         List<String> words = new ArrayList<>(OF_EVERY_NODE);
         words.addAll(more);
         words.addAll(List.of("--entrypoint", "sh", nodeImage, "-c", SCRIPT));
-        return Command.of(words.toArray(String[]::new)).within(TIMEOUT);
+        return CommandSpec.of(words.toArray(String[]::new)).within(TIMEOUT);
     }
 
     private static Map<KernelCapability, String> lacks(CommandResult result, String nodeImage) {

@@ -55,14 +55,14 @@ public final class LocalKubernetes {
 
     private final String name;
     private final Machine machine;
-    private final Docker docker;
+    private final DockerCli docker;
     private final Provisioner provisioner;
     private final CacheFolder folder;
 
     LocalKubernetes(String name, Machine machine, Provisioner provisioner, CacheFolder cache) {
         this.name = name;
         this.machine = machine;
-        this.docker = new Docker(machine);
+        this.docker = new DockerCli(machine);
         this.provisioner = provisioner;
         this.folder = new CacheFolder(cache.path().resolve("kubernetes").resolve(name));
     }
@@ -131,7 +131,7 @@ public final class LocalKubernetes {
         String node = provisioner.provision(Progress.silent()).node();
         docker.name(provisioner.withLayer(SystemImage.KUBERNETES_METRICS, node, progress), METRICS_IMAGE);
         load(List.of(METRICS_IMAGE), progress);
-        String manifest = new BuildContext(Resources.filesBelow(SystemImage.KUBERNETES_METRICS))
+        String manifest = new BuildContext(ClasspathResources.filesBelow(SystemImage.KUBERNETES_METRICS))
                 .text("install.yaml")
                 .replace("@NODE@", controlPlane());
         String install =
@@ -282,7 +282,7 @@ public final class LocalKubernetes {
         String refusal = "this machine has routes to all of them";
         for (int second :
                 IntStream.range(220, 230).filter(n -> !isRouted(n, routes)).toArray()) {
-            CommandResult result = docker.run(Command.of(
+            CommandResult result = docker.run(CommandSpec.of(
                     "docker", "network", "create", "--internal", label, "--subnet=10." + second + ".0.0/16", name));
             if (result.ok()) {
                 return "10." + second;
@@ -331,7 +331,7 @@ public final class LocalKubernetes {
     private String awaitReady(List<Node> nodes) {
         long deadline = machine.nanos() + START_TIMEOUT.toNanos();
         for (Node node : nodes) {
-            while (!docker.run(Command.of("docker", "exec", node.name(), "test", "-e", "/run/ready"))
+            while (!docker.run(CommandSpec.of("docker", "exec", node.name(), "test", "-e", "/run/ready"))
                     .ok()) {
                 Optional<Node> exited =
                         nodes().stream().filter(any -> !any.started()).findFirst();
@@ -342,7 +342,7 @@ public final class LocalKubernetes {
                                     + (exited.isPresent()
                                             ? " exited"
                                             : " is not ready after " + START_TIMEOUT.toSeconds() + " s"),
-                            docker.run(Command.of("docker", "logs", "--tail=12", failed))
+                            docker.run(CommandSpec.of("docker", "logs", "--tail=12", failed))
                                     .lastLines(12));
                 }
                 machine.pause(Duration.ofMillis(500));

@@ -21,7 +21,7 @@ final class LocalMachine implements Machine {
     private static final Logger log = LoggerFactory.getLogger(LocalMachine.class);
 
     @Override
-    public CommandResult run(Command command) {
+    public CommandResult run(CommandSpec command) {
         try {
             // Output goes to files instead of pipes, so nothing has to drain it, and a daemon that the command leaves
             // behind cannot hold a pipe open. The files are unlinked once the command starts, so they are freed even if
@@ -40,7 +40,7 @@ final class LocalMachine implements Machine {
         }
     }
 
-    private CommandResult run(Command command, Path out, Path err, FileChannel output, FileChannel complained)
+    private CommandResult run(CommandSpec command, Path out, Path err, FileChannel output, FileChannel complained)
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command.words())
                 .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
@@ -73,7 +73,7 @@ final class LocalMachine implements Machine {
         return result;
     }
 
-    private static boolean await(Process process, Command command, FileChannel out, FileChannel err)
+    private static boolean await(Process process, CommandSpec command, FileChannel out, FileChannel err)
             throws IOException {
         try {
             Duration first = command.firstOutput();
@@ -97,7 +97,7 @@ final class LocalMachine implements Machine {
         }
     }
 
-    private static void hook(Thread hook, Process process, Command command) {
+    private static void hook(Thread hook, Process process, CommandSpec command) {
         try {
             Runtime.getRuntime().addShutdownHook(hook);
         } catch (IllegalStateException e) {

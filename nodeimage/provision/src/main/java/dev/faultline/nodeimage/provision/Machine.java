@@ -8,14 +8,14 @@ import java.util.Optional;
 interface Machine {
 
     /** Runs a command to completion. A failure is reported in {@link CommandResult#exit}, not as an exception. */
-    CommandResult run(Command command);
+    CommandResult run(CommandSpec command);
 
     /**
      * Runs a command that must succeed.
      *
      * @param what the activity that the error names, such as {@code starting the Docker engine}
      */
-    default CommandResult require(String what, Command command) {
+    default CommandResult require(String what, CommandSpec command) {
         CommandResult result = run(command);
         if (!result.ok()) {
             throw ProvisioningException.of(what, command, result);

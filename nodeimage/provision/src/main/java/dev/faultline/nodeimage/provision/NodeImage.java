@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The image that nodes run: a base with SSH, the network's tools, the probe and the systems under test. */
-record NodeImage(Machine machine, Docker docker, Path scratch) {
+record NodeImage(Machine machine, DockerCli docker, Path scratch) {
     static final BuildContext CONTEXT = BuildContext.ofResources(
             "node",
             "Dockerfile",
@@ -83,7 +83,7 @@ record NodeImage(Machine machine, Docker docker, Path scratch) {
     }
 
     private String askEtcdVersion(String image) {
-        Command ask = Command.of(
+        CommandSpec ask = CommandSpec.of(
                         "docker", "run", "--rm", "--network", "none", "--entrypoint", "etcd", image, "--version")
                 .within(Duration.ofSeconds(30));
         CommandResult result = machine.run(ask);

@@ -59,7 +59,7 @@ public final class Provisioner {
      */
     public Images provision(Progress progress, Collection<String> systems) {
         StepRunner steps = new StepRunner(machine, progress);
-        Docker docker = new Docker(machine);
+        DockerCli docker = new DockerCli(machine);
         Images common = alone(cache, progress, scratch -> provideCommon(steps, docker, scratch));
         Map<String, String> ofSystems = new LinkedHashMap<>();
         Map<String, String> ids = new LinkedHashMap<>(common.ids());
@@ -107,7 +107,7 @@ public final class Provisioner {
         String pushed = repository + image.substring(image.indexOf(':'));
         return new StepRunner(machine, progress).provide("push", Optional::empty, work -> {
             work.activity("pushing " + pushed);
-            Docker docker = new Docker(machine);
+            DockerCli docker = new DockerCli(machine);
             docker.name(image, pushed);
             docker.require("pushing the tools image", "docker", "push", pushed);
             return pushed;
@@ -124,7 +124,7 @@ public final class Provisioner {
         return alone(
                 cache.ofSystem(layer),
                 progress,
-                scratch -> new SystemImage(machine, new Docker(machine), scratch)
+                scratch -> new SystemImage(machine, new DockerCli(machine), scratch)
                         .ensure(steps, layer, node, List.of(arguments)));
     }
 
@@ -136,7 +136,7 @@ public final class Provisioner {
         return alone(
                 cache.ofSystem(system),
                 progress,
-                scratch -> new SystemImage(machine, new Docker(machine), scratch).ensure(steps, system, base));
+                scratch -> new SystemImage(machine, new DockerCli(machine), scratch).ensure(steps, system, base));
     }
 
     private static <T> T alone(CacheFolder folder, Progress progress, Function<Path, T> work) {
@@ -147,15 +147,15 @@ public final class Provisioner {
 
     /** Whether a Docker engine answers now; starts nothing. */
     public boolean engineAnswers() {
-        return new Docker(machine).version().ok();
+        return new DockerCli(machine).version().ok();
     }
 
-    private Images provideCommon(StepRunner steps, Docker docker, Path scratch) {
-        Debian debian = new Debian(machine);
+    private Images provideCommon(StepRunner steps, DockerCli docker, Path scratch) {
+        OsReleaseAndApt debian = new OsReleaseAndApt(machine);
         NodeImage nodeImage = new NodeImage(machine, docker, scratch);
 
         new EngineSetup(machine, docker, debian).ensure(steps);
-        PodmanCommand.of(machine).flatMap(PodmanCommand::lack).ifPresent(lack -> {
+        PodmanDockerShim.of(machine).flatMap(PodmanDockerShim::lack).ifPresent(lack -> {
             throw new ProvisioningException(lack.seen() + ": " + lack.advice());
         });
         String base = new BaseImage(machine, docker, debian, scratch).ensure(steps);

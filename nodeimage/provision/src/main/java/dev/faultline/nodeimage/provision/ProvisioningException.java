@@ -25,7 +25,7 @@ public final class ProvisioningException extends RuntimeException {
     }
 
     /** {@code what} failed because {@code command} did. */
-    static ProvisioningException of(String what, Command command, CommandResult result) {
+    static ProvisioningException of(String what, CommandSpec command, CommandResult result) {
         String how = result.exit() == CommandResult.TIMED_OUT
                 ? "did not finish within " + command.limit().toSeconds() + " s"
                 : "exited with code " + result.exit();

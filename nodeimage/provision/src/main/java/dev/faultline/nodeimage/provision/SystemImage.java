@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>A name such as {@code etcd@3.5.2} means one release of that system. Its image is described by the folder
  * {@code releases/<name>}, in whose files {@code @VERSION@} is replaced, and lies on top of the system's usual image.
  */
-record SystemImage(Machine machine, Docker docker, Path scratch) {
+record SystemImage(Machine machine, DockerCli docker, Path scratch) {
     /** The layer with the programs for faults between tiers. It is built like that of a system, from a folder of this name. */
     static final String TIERS = "tier-faults";
 
@@ -43,7 +43,7 @@ record SystemImage(Machine machine, Docker docker, Path scratch) {
 
     /** The systems that have an image of their own. */
     static List<String> names() {
-        return Resources.foldersIn("systems");
+        return ClasspathResources.foldersIn("systems");
     }
 
     /** Returns the image's name, which changes with its folder and with the node image below it. */
@@ -62,13 +62,14 @@ record SystemImage(Machine machine, Docker docker, Path scratch) {
                     Path folder = scratch.resolve("node-" + system);
                     BuildContext context = context(system);
                     context.writeTo(folder);
-                    if (context.files().containsKey(ProgramJars.LIST)) {
-                        new ProgramJars(machine).fetch(system, folder);
+                    if (context.files().containsKey(MavenJarDownloader.LIST)) {
+                        new MavenJarDownloader(machine).fetch(system, folder);
                     }
-                    if (context.files().containsKey(GoPrograms.LIST)) {
-                        new GoPrograms(machine).build(system, folder);
+                    if (context.files().containsKey(GoToolBuilder.LIST)) {
+                        new GoToolBuilder(machine).build(system, folder);
                     }
-                    new ListedPackages(machine, system).fetch(context.files().keySet(), folder);
+                    new ListedPackageDownloader(machine, system)
+                            .fetch(context.files().keySet(), folder);
                     docker.build(
                             image,
                             folder,
@@ -97,7 +98,8 @@ record SystemImage(Machine machine, Docker docker, Path scratch) {
 
     static void requireKnown(String system) {
         Matcher release = RELEASE.matcher(system);
-        boolean isRelease = release.matches() && Resources.foldersIn("releases").contains(release.group(1));
+        boolean isRelease =
+                release.matches() && ClasspathResources.foldersIn("releases").contains(release.group(1));
         if (!isRelease && !system.equals(KEEPER) && !names().contains(system)) {
             throw new IllegalArgumentException(
                     "no image for the system \"" + system + "\" (" + String.join(", ", names()) + ")");
@@ -107,9 +109,10 @@ record SystemImage(Machine machine, Docker docker, Path scratch) {
     private static BuildContext context(String system) {
         Matcher release = RELEASE.matcher(system);
         if (!release.matches()) {
-            return new BuildContext(Resources.filesBelow(LAYERS.contains(system) ? system : "systems/" + system));
+            return new BuildContext(
+                    ClasspathResources.filesBelow(LAYERS.contains(system) ? system : "systems/" + system));
         }
-        SortedMap<String, byte[]> files = Resources.filesBelow("releases/" + release.group(1));
+        SortedMap<String, byte[]> files = ClasspathResources.filesBelow("releases/" + release.group(1));
         files.replaceAll((name, bytes) ->
                 new String(bytes, UTF_8).replace("@VERSION@", release.group(2)).getBytes(UTF_8));
         return new BuildContext(files);

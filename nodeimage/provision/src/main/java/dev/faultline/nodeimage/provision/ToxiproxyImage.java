@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Toxiproxy's image: the public one, or one built here from its source by the Go tool chain. */
-record ToxiproxyImage(Machine machine, Docker docker, Path scratch) {
+record ToxiproxyImage(Machine machine, DockerCli docker, Path scratch) {
     private static final String VERSION = "2.12.0";
     private static final String MODULE = "github.com/Shopify/toxiproxy/v2";
     private static final String PUBLIC = "ghcr.io/shopify/toxiproxy:" + VERSION;
@@ -61,7 +61,8 @@ record ToxiproxyImage(Machine machine, Docker docker, Path scratch) {
     /** The first {@code go} that is new enough. */
     static Optional<String> findGo(Machine machine) {
         return Stream.of("go", "/usr/local/go/bin/go")
-                .filter(go -> newEnough(machine.run(Command.of(go, "version")).out()))
+                .filter(go ->
+                        newEnough(machine.run(CommandSpec.of(go, "version")).out()))
                 .findFirst();
     }
 
@@ -74,8 +75,8 @@ record ToxiproxyImage(Machine machine, Docker docker, Path scratch) {
         Path folder = scratch.resolve("toxiproxy");
         CONTEXT.writeTo(folder);
         // A module of its own, because "go install" refuses to put a program for another system into a given folder.
-        machine.write(folder.resolve(GoPrograms.LIST), "module image\n\nrequire " + MODULE + " v" + VERSION + "\n");
-        new GoPrograms(machine)
+        machine.write(folder.resolve(GoToolBuilder.LIST), "module image\n\nrequire " + MODULE + " v" + VERSION + "\n");
+        new GoToolBuilder(machine)
                 .build(
                         go,
                         "Toxiproxy " + VERSION,

@@ -19,21 +19,21 @@ class DebianTest {
 
     @Test
     void the_client_is_installed_by_itself_where_the_engine_comes_without_one() {
-        new Debian(machine).installDocker();
+        new OsReleaseAndApt(machine).installDocker();
         assertThat(installed()).containsExactly("docker.io iptables", "docker-cli");
     }
 
     @Test
     void the_client_is_not_asked_for_where_the_engine_brought_it() {
         machine.on("docker --version", says("Docker version 20.10.24+dfsg1\n"));
-        new Debian(machine).installDocker();
+        new OsReleaseAndApt(machine).installDocker();
         assertThat(installed()).containsExactly("docker.io iptables");
     }
 
     @Test
     void apt_hears_of_proxies_by_the_names_that_it_reads() {
         machine.variables.putAll(Map.of("HTTPS_PROXY", "http://proxy:1", "http_proxy", "http://proxy:2"));
-        new Debian(machine).install("anything");
+        new OsReleaseAndApt(machine).install("anything");
         assertThat(machine.commands)
                 .allSatisfy(command -> assertThat(command.environment())
                         .containsEntry("https_proxy", "http://proxy:1")

@@ -13,8 +13,8 @@ class EnvironmentProxiesTest {
 
     private final ScriptedMachine machine = new ScriptedMachine().on("docker build", says(""));
 
-    private Command build() {
-        new Docker(machine).build("an-image", Path.of("context"), List.of());
+    private CommandSpec build() {
+        new DockerCli(machine).build("an-image", Path.of("context"), List.of());
         return machine.commands.get(machine.commands.size() - 1);
     }
 

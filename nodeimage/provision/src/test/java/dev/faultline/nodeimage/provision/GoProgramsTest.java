@@ -13,7 +13,7 @@ class GoProgramsTest {
             new ScriptedMachine().on("go version", says("go version go1.26.8 darwin/arm64"));
 
     private void build() {
-        new GoPrograms(machine).build("nats", Path.of("context"));
+        new GoToolBuilder(machine).build("nats", Path.of("context"));
     }
 
     @Test

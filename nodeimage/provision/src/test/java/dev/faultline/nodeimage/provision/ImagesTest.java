@@ -81,7 +81,7 @@ class ImagesTest {
     void examples_find_etcd_by_a_name_that_stays() {
         provision();
         assertThat(machine.lines()).containsOnlyOnce("docker tag " + nodeImage() + " faultline/etcd");
-        assertThat(new Docker(machine).id("faultline/etcd")).contains("sha256:" + nodeImage());
+        assertThat(new DockerCli(machine).id("faultline/etcd")).contains("sha256:" + nodeImage());
     }
 
     @Test
@@ -185,7 +185,7 @@ class ImagesTest {
 
     @Test
     void a_registry_that_did_not_answer_is_not_asked_again() {
-        Docker docker = new Docker(machine);
+        DockerCli docker = new DockerCli(machine);
 
         assertThat(docker.pull("debian:bookworm-slim")).isPresent();
         assertThat(docker.pull("testcontainers/ryuk:0.14.0"))
@@ -198,11 +198,11 @@ class ImagesTest {
 
     @Test
     void the_registry_is_read_from_an_images_name() {
-        assertThat(Docker.registryOf("debian:bookworm-slim")).isEqualTo("docker.io");
-        assertThat(Docker.registryOf("testcontainers/ryuk:0.14.0")).isEqualTo("docker.io");
-        assertThat(Docker.registryOf("ghcr.io/shopify/toxiproxy")).isEqualTo("ghcr.io");
-        assertThat(Docker.registryOf("localhost/a")).isEqualTo("localhost");
-        assertThat(Docker.registryOf("mirror:5000/a/b")).isEqualTo("mirror:5000");
+        assertThat(DockerCli.registryOf("debian:bookworm-slim")).isEqualTo("docker.io");
+        assertThat(DockerCli.registryOf("testcontainers/ryuk:0.14.0")).isEqualTo("docker.io");
+        assertThat(DockerCli.registryOf("ghcr.io/shopify/toxiproxy")).isEqualTo("ghcr.io");
+        assertThat(DockerCli.registryOf("localhost/a")).isEqualTo("localhost");
+        assertThat(DockerCli.registryOf("mirror:5000/a/b")).isEqualTo("mirror:5000");
     }
 
     @ParameterizedTest

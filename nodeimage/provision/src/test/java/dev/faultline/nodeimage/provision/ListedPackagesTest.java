@@ -13,14 +13,14 @@ class ListedPackagesTest {
     private final ScriptedMachine machine = new ScriptedMachine();
 
     private void fetch(String file) {
-        new ListedPackages(machine, "patroni-18").fetch(Set.of(file), Path.of("context"));
+        new ListedPackageDownloader(machine, "patroni-18").fetch(Set.of(file), Path.of("context"));
     }
 
     @Test
     void packages_are_for_the_engines_processor_and_the_images_glibc() {
         machine.on("docker version", says("arm64\n")).on("micromamba", says("")).on("pip3", says(""));
         fetch("conda.txt");
-        Command create = machine.commands.get(machine.commands.size() - 1);
+        CommandSpec create = machine.commands.get(machine.commands.size() - 1);
         assertThat(create.words()).contains("--platform=linux-aarch64").doesNotContain("--quiet");
         assertThat(create.environment()).containsEntry("CONDA_OVERRIDE_GLIBC", "2.36");
         fetch("requirements.txt");

@@ -14,7 +14,7 @@ class LocalMachineTest {
     @Test
     void output_errors_and_exit_code_come_back_apart() {
         CommandResult result = machine.run(
-                Command.of("sh", "-c", "echo out; echo $WORD >&2; exit 3").with("WORD", "err"));
+                CommandSpec.of("sh", "-c", "echo out; echo $WORD >&2; exit 3").with("WORD", "err"));
 
         assertThat(result).isEqualTo(new CommandResult(3, "out\n", "err\n"));
         assertThat(result.lastLine()).isEqualTo("err");
@@ -22,13 +22,13 @@ class LocalMachineTest {
 
     @Test
     void a_program_that_is_not_there_is_a_result() {
-        assertThat(machine.run(Command.of("no-such-program-here")).exit()).isEqualTo(CommandResult.NOT_FOUND);
+        assertThat(machine.run(CommandSpec.of("no-such-program-here")).exit()).isEqualTo(CommandResult.NOT_FOUND);
     }
 
     @Test
     void a_command_beyond_its_limit_is_killed_with_what_it_said() {
         CommandResult result =
-                machine.run(Command.of("sh", "-c", "echo begun; sleep 60").within(Duration.ofMillis(200)));
+                machine.run(CommandSpec.of("sh", "-c", "echo begun; sleep 60").within(Duration.ofMillis(200)));
 
         assertThat(result.exit()).isEqualTo(CommandResult.TIMED_OUT);
         assertThat(result.text()).isEqualTo("begun");
@@ -36,8 +36,9 @@ class LocalMachineTest {
 
     @Test
     void only_a_command_that_stays_silent_is_killed_early() {
-        Command silent = Command.of("sleep", "60").speakingWithin(Duration.ofMillis(200));
-        Command talking = Command.of("sh", "-c", "echo a; sleep 0.4; echo b").speakingWithin(Duration.ofMillis(200));
+        CommandSpec silent = CommandSpec.of("sleep", "60").speakingWithin(Duration.ofMillis(200));
+        CommandSpec talking =
+                CommandSpec.of("sh", "-c", "echo a; sleep 0.4; echo b").speakingWithin(Duration.ofMillis(200));
 
         assertThat(machine.run(silent).exit()).isEqualTo(CommandResult.TIMED_OUT);
         assertThat(machine.run(talking).out()).isEqualTo("a\nb\n");
@@ -45,7 +46,7 @@ class LocalMachineTest {
 
     @Test
     void a_daemon_left_behind_does_not_hold_up_its_starter() {
-        Command start = Command.of("sh", "-c", "sleep 60 & echo $!");
+        CommandSpec start = CommandSpec.of("sh", "-c", "sleep 60 & echo $!");
 
         Optional<ProcessHandle> daemon =
                 ProcessHandle.of(Long.parseLong(machine.run(start).text()));
@@ -58,7 +59,7 @@ class LocalMachineTest {
 
     @Test
     void files_of_its_output_are_gone_when_this_process_is_killed_meanwhile() {
-        Command look = Command.of(
+        CommandSpec look = CommandSpec.of(
                 "sh",
                 "-c",
                 "for i in $(seq 200); do readlink /proc/$$/fd/[12] | grep deleted && break; sleep 0.01; done");

@@ -33,7 +33,7 @@ class ResourcesTest {
                         .contains("alpha", "delta", "gamma")
                         .isSorted()
                         .doesNotHaveDuplicates();
-                assertThat(Resources.filesBelow("systems/gamma"))
+                assertThat(ClasspathResources.filesBelow("systems/gamma"))
                         .containsOnlyKeys("Dockerfile")
                         .containsEntry("Dockerfile", "theirs".getBytes(UTF_8));
             } finally {
@@ -65,7 +65,7 @@ class ResourcesTest {
             Files.writeString(files.getPath("/a/beside"), "three");
         }
 
-        SortedMap<String, byte[]> files = Resources.filesBelow(URI.create("jar:" + jar.toUri() + "!/a/b"));
+        SortedMap<String, byte[]> files = ClasspathResources.filesBelow(URI.create("jar:" + jar.toUri() + "!/a/b"));
 
         assertThat(files).containsOnlyKeys("Dockerfile", "c/deep");
         assertThat(files.get("c/deep")).isEqualTo("two".getBytes(UTF_8));

@@ -26,7 +26,7 @@ final class ScriptedMachine implements Machine {
     final Map<Path, String> files = new HashMap<>(Map.of(OS_RELEASE, DEBIAN));
     final Map<String, String> variables = new HashMap<>();
     final Set<String> programs = new HashSet<>();
-    final List<Command> commands = new ArrayList<>();
+    final List<CommandSpec> commands = new ArrayList<>();
     boolean root = true;
     long freeBytes = 100L << 30;
 
@@ -65,11 +65,11 @@ final class ScriptedMachine implements Machine {
 
     /** What was run, as messages show it. */
     List<String> lines() {
-        return commands.stream().map(Command::toString).toList();
+        return commands.stream().map(CommandSpec::toString).toList();
     }
 
     @Override
-    public CommandResult run(Command command) {
+    public CommandResult run(CommandSpec command) {
         commands.add(command);
         String line = command.toString();
         return answers.keySet().stream()

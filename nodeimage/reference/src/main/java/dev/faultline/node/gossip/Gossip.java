@@ -27,12 +27,12 @@ import java.util.SortedSet;
 public final class Gossip implements Part, Roster {
     private final Env env;
     private final GossipOptions options;
-    private final Membership membership;
-    private final FailureDetection detection;
+    private final DurableMembership membership;
+    private final LivenessTracker detection;
     private final OwnHeartbeat own;
     private final MemberStatusUpdater statuses;
     private final GossipSender sender;
-    private final Eviction eviction;
+    private final DeadMemberReplacer eviction;
     private final MembershipRequestHandler desk;
     private final List<Runnable> listeners = new ArrayList<>();
     private long tickedAt;
@@ -49,12 +49,12 @@ public final class Gossip implements Part, Roster {
     public Gossip(Port port, GossipOptions options, SortedMap<Integer, String> initialMembers, Set<Bug> bugs) {
         this.env = port.env();
         this.options = options;
-        membership = new Membership(initialMembers, options.spares());
-        detection = new FailureDetection(port, options, bugs);
+        membership = new DurableMembership(initialMembers, options.spares());
+        detection = new LivenessTracker(port, options, bugs);
         own = new OwnHeartbeat(port, options);
         statuses = new MemberStatusUpdater(port, membership, detection, bugs);
         sender = new GossipSender(port, options, membership, detection, own);
-        eviction = new Eviction(env, options, membership, detection, statuses);
+        eviction = new DeadMemberReplacer(env, options, membership, detection, statuses);
         desk = new MembershipRequestHandler(env, options, membership, statuses, sender);
     }
 

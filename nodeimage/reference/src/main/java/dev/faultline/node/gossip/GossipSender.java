@@ -20,15 +20,19 @@ final class GossipSender {
     private final Port port;
     private final Env env;
     private final GossipOptions options;
-    private final Membership membership;
-    private final FailureDetection detection;
+    private final DurableMembership membership;
+    private final LivenessTracker detection;
     private final OwnHeartbeat own;
     private final ShuffledRoundRobin neighbours;
     /** The latest membership hash that each peer has sent. */
     private final Map<Integer, Long> versions = new HashMap<>();
 
     GossipSender(
-            Port port, GossipOptions options, Membership membership, FailureDetection detection, OwnHeartbeat own) {
+            Port port,
+            GossipOptions options,
+            DurableMembership membership,
+            LivenessTracker detection,
+            OwnHeartbeat own) {
         this.port = port;
         this.env = port.env();
         this.options = options;

@@ -17,13 +17,13 @@ import java.util.TreeMap;
 final class MemberStatusUpdater {
     private final Port port;
     private final Env env;
-    private final Membership membership;
-    private final FailureDetection detection;
+    private final DurableMembership membership;
+    private final LivenessTracker detection;
     private final Set<Bug> bugs;
     /** Whether this node has caught up, but a full disk has kept it from recording that. */
     private boolean caughtUp;
 
-    MemberStatusUpdater(Port port, Membership membership, FailureDetection detection, Set<Bug> bugs) {
+    MemberStatusUpdater(Port port, DurableMembership membership, LivenessTracker detection, Set<Bug> bugs) {
         this.port = port;
         this.env = port.env();
         this.membership = membership;
@@ -48,7 +48,7 @@ final class MemberStatusUpdater {
     /** Persists and activates new standings. It returns false if the disk is full. */
     boolean keep(Map<Integer, MemberStatus> standings) {
         List<ByteWriter> kept = new ArrayList<>();
-        standings.forEach((id, status) -> kept.add(Membership.standing(id, status)));
+        standings.forEach((id, status) -> kept.add(DurableMembership.standing(id, status)));
         if (!port.keep(kept)) {
             return false;
         }

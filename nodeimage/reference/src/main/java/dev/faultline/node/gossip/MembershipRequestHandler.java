@@ -10,25 +10,29 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /** Handles clients' membership requests, and rejects invalid ones without contacting other nodes. */
-final class MembershipRequestHandler implements MemberChanges.Desk {
+final class MembershipRequestHandler implements TwoPhaseMemberChange.Desk {
     private final Env env;
     private final GossipOptions options;
-    private final Membership membership;
+    private final DurableMembership membership;
     private final MemberStatusUpdater statuses;
     private final GossipSender sender;
-    private final MemberChanges changes;
+    private final TwoPhaseMemberChange changes;
 
     MembershipRequestHandler(
-            Env env, GossipOptions options, Membership membership, MemberStatusUpdater statuses, GossipSender sender) {
+            Env env,
+            GossipOptions options,
+            DurableMembership membership,
+            MemberStatusUpdater statuses,
+            GossipSender sender) {
         this.env = env;
         this.options = options;
         this.membership = membership;
         this.statuses = statuses;
         this.sender = sender;
-        changes = new MemberChanges(this);
+        changes = new TwoPhaseMemberChange(this);
     }
 
-    MemberChanges changes() {
+    TwoPhaseMemberChange changes() {
         return changes;
     }
 

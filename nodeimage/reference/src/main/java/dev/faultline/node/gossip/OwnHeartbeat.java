@@ -9,13 +9,14 @@ import java.util.SortedSet;
 final class OwnHeartbeat {
     private final Port port;
     private final Env env;
-    private final SelfCheck check;
+    private final ClockAndDiskSelfCheck check;
     private Heartbeat pulse = Heartbeat.NONE;
 
     OwnHeartbeat(Port port, GossipOptions options) {
         this.port = port;
         this.env = port.env();
-        check = new SelfCheck(env, options, () -> port.keep(Membership.incarnation(pulse.incarnation())));
+        check = new ClockAndDiskSelfCheck(
+                env, options, () -> port.keep(DurableMembership.incarnation(pulse.incarnation())));
     }
 
     Heartbeat pulse() {
@@ -31,7 +32,7 @@ final class OwnHeartbeat {
      * that it needs a higher one.
      */
     void begin(long incarnation) {
-        port.keep(Membership.incarnation(incarnation));
+        port.keep(DurableMembership.incarnation(incarnation));
         pulse = Heartbeat.of(incarnation, 1, check.condition());
     }
 

@@ -15,12 +15,12 @@ import java.util.function.Predicate;
 /** Serves membership requests on the leader. */
 final class MembershipHandler {
     private final Raft raft;
-    private final Replica replica;
+    private final RaftRequestHandler replica;
     private final List<PendingChange> pending = new ArrayList<>();
 
     private record PendingChange(Predicate<Configuration> fulfilled, Consumer<Outcome> then) {}
 
-    MembershipHandler(Raft raft, Replica replica) {
+    MembershipHandler(Raft raft, RaftRequestHandler replica) {
         this.raft = raft;
         this.replica = replica;
     }

@@ -32,7 +32,7 @@ final class SingleLeaderProcess implements Listener, RequestRouter.Leadership {
     private final RaftStore store;
     private final Raft raft;
     private final PendingProposals proposed = new PendingProposals();
-    private final Replica replica;
+    private final RaftRequestHandler replica;
     private final MembershipHandler members;
     private final RequestRouter requests;
     private final ForwardDeduplicator seen = new ForwardDeduplicator();
@@ -48,7 +48,7 @@ final class SingleLeaderProcess implements Listener, RequestRouter.Leadership {
         machine = new ReplicatedMachine(options.bugs());
         store = DurableStore.open(env.storage(), DurableStore.SEGMENT_BYTES, options.bugs(), env::tell);
         raft = new Raft(env, store, machine, options.raft(), initial(initialMembers), this, this::sendRaft);
-        replica = new Replica(env, options, machine, raft, store, proposed);
+        replica = new RaftRequestHandler(env, options, machine, raft, store, proposed);
         members = new MembershipHandler(raft, replica);
         requests = new RequestRouter(env, this, options.requestNanos());
         dispatcher = new TaskDispatcher(env, machine, replica::propose, 2 * options.electionNanos());
@@ -149,7 +149,7 @@ final class SingleLeaderProcess implements Listener, RequestRouter.Leadership {
     }
 
     private Response status() {
-        return new StatusLines(view(), raft.configuration(), store.lastIndex(), machine).response();
+        return new StatusFormatter(view(), raft.configuration(), store.lastIndex(), machine).response();
     }
 
     NodeView view() {

@@ -42,7 +42,7 @@ public final class PaxosLog implements Part, Service {
     private final long requestNanos;
     private final CasPaxosNode agreement;
     private final LogApplier replay;
-    private final CatchUp catchUp;
+    private final LogCatchUp catchUp;
 
     /** The requests that have not been proposed yet. */
     private List<PendingRequest> waiting = new ArrayList<>();
@@ -66,10 +66,10 @@ public final class PaxosLog implements Part, Service {
         this.requestNanos = requestNanos;
         agreement = new CasPaxosNode(new MultiplexedPort(port, AGREEMENT), initialMembers, requestNanos, bugs);
         replay = new LogApplier(env, new ReplicatedMachine(bugs));
-        catchUp = new CatchUp(env, agreement, replay, new ChosenEntries());
+        catchUp = new LogCatchUp(env, agreement, replay, new ChosenEntries());
     }
 
-    private final class ChosenEntries implements CatchUp.Log {
+    private final class ChosenEntries implements LogCatchUp.Log {
         @Override
         public void learn(long slot, byte[] entry) {
             PaxosLog.this.learn(slot, entry);

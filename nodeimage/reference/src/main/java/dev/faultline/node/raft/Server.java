@@ -17,16 +17,16 @@ final class Server {
     final RaftStore store;
     final RaftOptions options;
     final Listener listener;
-    final Configurations configurations;
+    final ConfigurationHistory configurations;
     final Applier applier;
     final Election election;
     final Replication replication;
-    final FollowerLog followerLog;
+    final AppendEntriesHandler followerLog;
     final Snapshots snapshots;
     final ReadIndex readIndex;
     final LeaseReads lease;
     final LeadershipTransfer transfer;
-    final Membership membership;
+    final JointConsensus membership;
     final DiskFullHandler diskFull;
     private final Sender sender;
 
@@ -44,16 +44,16 @@ final class Server {
         this.options = options;
         this.listener = listener;
         this.sender = sender;
-        configurations = new Configurations(env);
+        configurations = new ConfigurationHistory(env);
         applier = new Applier(this, machine);
         election = new Election(this);
         replication = new Replication(this);
-        followerLog = new FollowerLog(this);
+        followerLog = new AppendEntriesHandler(this);
         snapshots = new Snapshots(this);
         readIndex = new ReadIndex(this);
         lease = new LeaseReads(this);
         transfer = new LeadershipTransfer(this);
-        membership = new Membership(this);
+        membership = new JointConsensus(this);
         diskFull = new DiskFullHandler(this);
     }
 

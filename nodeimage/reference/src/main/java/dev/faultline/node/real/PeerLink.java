@@ -63,7 +63,7 @@ final class PeerLink {
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel opened) {
-                        Frames.addTo(opened.pipeline(), Frames.PEER_BYTES_MAX);
+                        LengthPrefixFraming.addTo(opened.pipeline(), LengthPrefixFraming.PEER_BYTES_MAX);
                         opened.pipeline().addLast(new ReadTimeoutHandler(SILENCE_MILLIS_MAX, TimeUnit.MILLISECONDS));
                         opened.pipeline().addLast(new LifecycleHandler());
                     }

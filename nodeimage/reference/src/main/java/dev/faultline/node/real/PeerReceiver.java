@@ -27,7 +27,7 @@ final class PeerReceiver extends SimpleChannelInboundHandler<ByteBuf> {
             return;
         }
         switch (frame.readByte()) {
-            case PeerFrame.MESSAGE -> receiver.receive(peer, Frames.bytes(frame));
+            case PeerFrame.MESSAGE -> receiver.receive(peer, LengthPrefixFraming.bytes(frame));
             case PeerFrame.PING -> context.writeAndFlush(PeerFrame.sign(PeerFrame.PONG));
             default -> throw new IllegalArgumentException("it sent a frame of an unknown kind");
         }

@@ -15,7 +15,7 @@ record RealEnv(
         EventLoopGroup loop,
         ProgramInvoker steps,
         Peers peers,
-        Clients clients,
+        ClientConnections clients,
         Storage storage,
         RandomGenerator random,
         NodeLog log)

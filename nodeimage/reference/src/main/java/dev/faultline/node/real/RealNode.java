@@ -39,7 +39,7 @@ final class RealNode implements AutoCloseable {
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final ProgramInvoker steps;
     private final Peers peers;
-    private final Clients clients;
+    private final ClientConnections clients;
     private final NodeProgram program;
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
@@ -50,7 +50,7 @@ final class RealNode implements AutoCloseable {
         this.steps = steps;
         this.log = log;
         this.peers = new Peers(options.self(), loop, random);
-        this.clients = new Clients((client, frame) -> steps.step(() -> program.request(client, frame)), log);
+        this.clients = new ClientConnections((client, frame) -> steps.step(() -> program.request(client, frame)), log);
     }
 
     /**
@@ -78,12 +78,12 @@ final class RealNode implements AutoCloseable {
         loop.submit(() -> steps.step(this::begin)).syncUninterruptibly();
         PeerReceiver.Receiver receiver = (peer, message) -> steps.step(() -> program.receive(peer, message));
         listen(options.address().port(), pipeline -> {
-            Frames.addTo(pipeline, Frames.PEER_BYTES_MAX);
+            LengthPrefixFraming.addTo(pipeline, LengthPrefixFraming.PEER_BYTES_MAX);
             pipeline.addLast(new ReadTimeoutHandler(PEER_SILENCE_SECONDS_MAX));
             pipeline.addLast(new PeerReceiver(receiver, log));
         });
         listen(options.clientPort(), pipeline -> {
-            Frames.addTo(pipeline, Frames.CLIENT_BYTES_MAX);
+            LengthPrefixFraming.addTo(pipeline, LengthPrefixFraming.CLIENT_BYTES_MAX);
             pipeline.addLast(clients.handler());
         });
         log.log("listens to nodes on port " + options.address().port() + " and to clients on port "
@@ -105,7 +105,8 @@ final class RealNode implements AutoCloseable {
                     .childOption(ChannelOption.TCP_NODELAY, true)
                     .childOption(
                             ChannelOption.WRITE_BUFFER_WATER_MARK,
-                            new WriteBufferWaterMark(Clients.WAITING_BYTES_MAX / 2, Clients.WAITING_BYTES_MAX))
+                            new WriteBufferWaterMark(
+                                    ClientConnections.WAITING_BYTES_MAX / 2, ClientConnections.WAITING_BYTES_MAX))
                     .childHandler(new ChannelInitializer<Channel>() {
                         @Override
                         protected void initChannel(Channel channel) {

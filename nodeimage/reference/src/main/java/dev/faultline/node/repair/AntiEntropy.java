@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Repairs stale replicas even if no client reads them. Each node periodically compares its data with a peer's by
  * {@link MerkleTree}, and both merge the differences (Demers et al., Epidemic algorithms for replicated database
- * maintenance, 1.3). It also purges deletions that all nodes know ({@link Tombstones}).
+ * maintenance, 1.3). It also purges deletions that all nodes know ({@link TombstonePurgePolicy}).
  *
  * <p>It accepts no data from a node that is not serving. That node may have been evicted, and not yet know that it must
  * discard its data ({@link Copies#nodes}).
@@ -43,7 +43,7 @@ public final class AntiEntropy implements Part {
     private final Copies copies;
     private final Set<Bug> bugs;
     private final PeerMerkleTrees trees;
-    private final Tombstones tombstones;
+    private final TombstonePurgePolicy tombstones;
 
     /** The durable lower bound for new timestamps. */
     private long floor;
@@ -62,7 +62,7 @@ public final class AntiEntropy implements Part {
         this.copies = copies;
         this.bugs = bugs;
         this.trees = new PeerMerkleTrees(env.self(), copies);
-        this.tombstones = new Tombstones(
+        this.tombstones = new TombstonePurgePolicy(
                 env.self(), copies, options.graceNanos(), env.random().nextLong() >>> 2);
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A coordinator uses a key's new owners only after so many old owners have entered the epoch that the rest cannot
  *       form a quorum.
  *   <li>A new owner of a key accepts writes at once. It serves reads only after fetching the key from enough old owners
- *       to intersect every write quorum ({@link CatchUp}).
+ *       to intersect every write quorum ({@link NewKeyFetcher}).
  *   <li>The next change waits until enough owners of each key have entered the epoch and caught up.
  * </ul>
  *
@@ -50,9 +50,9 @@ final class EpochTransitions {
     private final PreferenceList.Wire wire;
     private final Runnable caughtUp;
     private final Listener listener;
-    private final OwnEpoch own;
+    private final DurableEpochState own;
     final ReconfigurationPaxos succession;
-    private final CatchUp catchUp;
+    private final NewKeyFetcher catchUp;
     private final MembershipProposer pending;
 
     /** The nodes known to be in this epoch, including this one. Those in {@code whole} have also caught up. */
@@ -77,9 +77,9 @@ final class EpochTransitions {
         this.wire = wire;
         this.caughtUp = caughtUp;
         this.listener = listener;
-        this.own = new OwnEpoch(self, options.copies(), store, bugs);
+        this.own = new DurableEpochState(self, options.copies(), store, bugs);
         this.succession = new ReconfigurationPaxos(port, wire, this::decided);
-        this.catchUp = new CatchUp(store, wire, self);
+        this.catchUp = new NewKeyFetcher(store, wire, self);
         this.pending = new MembershipProposer(env, roster);
     }
 
@@ -109,9 +109,9 @@ final class EpochTransitions {
     @Nullable
     PreferenceList holders(String key) {
         Epoch epoch = own.epoch();
-        Rings rings = own.rings();
+        EpochRings rings = own.rings();
         boolean open = epoch.number() != 0
-                && (here.containsAll(epoch.before()) || Rings.meet(here, rings.ownersBefore(key), options.read()));
+                && (here.containsAll(epoch.before()) || EpochRings.meet(here, rings.ownersBefore(key), options.read()));
         return open ? new PreferenceList(rings.preference(key), options.copies(), self, roster, wire) : null;
     }
 
@@ -119,7 +119,7 @@ final class EpochTransitions {
         return own.rings().owners(key);
     }
 
-    OwnEpoch own() {
+    DurableEpochState own() {
         return own;
     }
 
@@ -150,7 +150,7 @@ final class EpochTransitions {
             }
         } else if (message instanceof EpochMessage.Fetch fetch) {
             if (own.source()) {
-                Rings rings = own.rings();
+                EpochRings rings = own.rings();
                 wire.tell(
                         peer,
                         catchUp.page(
@@ -172,7 +172,7 @@ final class EpochTransitions {
 
     /** Enters an announced epoch if it is later than the current one. */
     void follow(Epoch next) {
-        ByteWriter change = new ByteWriter().u8(OwnEpoch.FOLLOWED);
+        ByteWriter change = new ByteWriter().u8(DurableEpochState.FOLLOWED);
         next.encode(change);
         if (next.number() > own.epoch().number() && port.keep(change)) {
             env.tell(new Env.Event("follows", next.toString(), 0, next.number()));
@@ -206,8 +206,8 @@ final class EpochTransitions {
         boolean enough = own.rings()
                 .everywhere((owners, before) -> !owners.contains(self)
                         || (!own.lacksAll() && before.contains(self))
-                        || Rings.meet(responders, before, options.write()));
-        if (enough && port.keep(new ByteWriter().u8(OwnEpoch.CAUGHT_UP))) {
+                        || EpochRings.meet(responders, before, options.write()));
+        if (enough && port.keep(new ByteWriter().u8(DurableEpochState.CAUGHT_UP))) {
             catchUp.end();
             note(self, true);
             greet(others());
@@ -242,7 +242,7 @@ final class EpochTransitions {
         serve();
         change();
         if (own.leftovers() && whole.containsAll(own.epoch().nodes())) {
-            port.keep(new ByteWriter().u8(OwnEpoch.SETTLED));
+            port.keep(new ByteWriter().u8(DurableEpochState.SETTLED));
         }
     }
 
@@ -254,8 +254,8 @@ final class EpochTransitions {
             return;
         }
         boolean ready = own.rings()
-                .everywhere((owners, before) ->
-                        Rings.meet(whole, owners, options.write()) && Rings.meet(here, before, options.read()));
+                .everywhere((owners, before) -> EpochRings.meet(whole, owners, options.write())
+                        && EpochRings.meet(here, before, options.read()));
         // Additions wait for live members to catch up, because each joiner leaves some keys one readable replica short.
         // Removals do not wait.
         boolean stable = epoch.nodes().stream().allMatch(node -> whole.contains(node) || !roster.up(node));
@@ -273,7 +273,7 @@ final class EpochTransitions {
             return;
         }
         own.apply(kind, change);
-        if (kind == OwnEpoch.FOLLOWED) {
+        if (kind == DurableEpochState.FOLLOWED) {
             succession.after(own.epoch());
         }
     }

@@ -145,7 +145,7 @@ public final class Replicas implements Part, Service {
     @Override
     public void apply(ByteReader change) {
         int kind = change.u8();
-        if (kind < OwnEpoch.FOLLOWED) {
+        if (kind < DurableEpochState.FOLLOWED) {
             store.apply(kind, change);
         } else {
             epochs.apply(kind, change);

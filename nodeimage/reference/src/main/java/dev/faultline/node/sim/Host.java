@@ -11,7 +11,7 @@ final class Host {
     final Agenda agenda;
     final WorldOptions options;
     final SimulatedNetwork network;
-    final Observers observers;
+    final CompositeObserver observers;
     final ProcessLocalTime localTime;
     final SimulatedClock clock;
     final SimulatedDisk disk;
@@ -20,7 +20,7 @@ final class Host {
     final Dice sockets;
 
     private final Function<String, RandomGenerator> dice;
-    private final Connections connections;
+    private final ClientConnections connections;
 
     /** The factor by which processing time is multiplied. */
     double slowness = 1;
@@ -35,8 +35,8 @@ final class Host {
             Function<String, RandomGenerator> dice,
             WorldOptions options,
             SimulatedNetwork network,
-            Observers observers,
-            Connections connections) {
+            CompositeObserver observers,
+            ClientConnections connections) {
         this.node = node;
         this.agenda = agenda;
         this.dice = dice;

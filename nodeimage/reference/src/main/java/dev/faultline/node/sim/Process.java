@@ -28,7 +28,7 @@ final class Process implements Env {
     private final NodeProgram program;
     private final long incarnation;
     private final RandomGenerator random;
-    private final Backlog waiting = new Backlog();
+    private final ProcessBacklog waiting = new ProcessBacklog();
     private final List<Runnable> held = new ArrayList<>();
     /** By peer: the newest connection of which the program has heard. It cannot send on one that it does not know yet. */
     private final Map<Integer, PeerSocket> sockets = new HashMap<>();
@@ -118,7 +118,7 @@ final class Process implements Env {
         } else if (ready()) {
             perform(alarm);
         } else {
-            await(Backlog.TIMERS, alarm);
+            await(ProcessBacklog.TIMERS, alarm);
         }
     }
 

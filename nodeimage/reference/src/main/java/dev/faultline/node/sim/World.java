@@ -23,8 +23,8 @@ public final class World {
     private final Agenda agenda;
     private final Function<String, RandomGenerator> dice;
     private final WorldOptions options;
-    private final Observers observers = new Observers();
-    private final Connections connections;
+    private final CompositeObserver observers = new CompositeObserver();
+    private final ClientConnections connections;
     private final SimulatedNetwork network;
     private final List<Host> hosts = new ArrayList<>();
 
@@ -39,7 +39,7 @@ public final class World {
         this.dice = dice;
         this.options = options;
         network = new SimulatedNetwork(agenda, dice, options, observers, new Arrivals());
-        connections = new Connections(agenda, network);
+        connections = new ClientConnections(agenda, network);
     }
 
     /** Delivers packets to processes and clients. */

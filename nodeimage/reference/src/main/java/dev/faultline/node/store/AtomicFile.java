@@ -31,7 +31,7 @@ final class AtomicFile {
             }
             throw e;
         }
-        StorageFailures.asFailed(() -> {
+        StorageFailureClassifier.asFailed(() -> {
             storage.sync(temporary);
             storage.rename(temporary, name);
             storage.syncDirectory();

@@ -33,13 +33,13 @@ public final class DurableStore implements RaftStore {
 
     private final Storage storage;
     private final SegmentLog log;
-    private final EntryList entries;
+    private final InMemoryLog entries;
     private HardState state;
     private @Nullable SnapshotFile snapshot;
     private boolean failed;
 
     private DurableStore(
-            Storage storage, SegmentLog log, EntryList entries, HardState state, @Nullable SnapshotFile snapshot) {
+            Storage storage, SegmentLog log, InMemoryLog entries, HardState state, @Nullable SnapshotFile snapshot) {
         this.storage = storage;
         this.log = log;
         this.entries = entries;
@@ -62,7 +62,7 @@ public final class DurableStore implements RaftStore {
         storage.syncDirectory();
         List<Segment> segments = Segment.list(storage);
         boolean hasSnapshot = storage.size(SnapshotFile.NAME) >= 0;
-        SyncedMarks marks = SyncedMarks.read(storage);
+        SyncedMarkFile marks = SyncedMarkFile.read(storage);
         if (storage.size(StateFile.NAME) < 0) {
             requireNothing(segments, hasSnapshot, marks);
             StateFile.write(storage, HardState.NEW, SyncedMark.NONE);
@@ -77,7 +77,7 @@ public final class DurableStore implements RaftStore {
         return store;
     }
 
-    private static void requireNothing(List<Segment> segments, boolean hasSnapshot, SyncedMarks marks) {
+    private static void requireNothing(List<Segment> segments, boolean hasSnapshot, SyncedMarkFile marks) {
         if (!segments.isEmpty() || hasSnapshot || marks.latest().segment() > 0) {
             throw new CorruptStorageException(StateFile.NAME + " at 0: is gone, and other files are there");
         }

@@ -17,7 +17,7 @@ final class LogRecovery {
     private final SyncedMark synced;
     private final Set<Bug> bugs;
     private final Consumer<Env.Event> events;
-    private final EntryList entries = new EntryList();
+    private final InMemoryLog entries = new InMemoryLog();
     private @Nullable LogRecord latest;
 
     LogRecovery(Storage storage, SyncedMark synced, Set<Bug> bugs, Consumer<Env.Event> events) {

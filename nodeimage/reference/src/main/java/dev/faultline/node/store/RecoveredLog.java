@@ -10,13 +10,13 @@ import java.util.List;
  * @param checksum the checksum of its last record
  * @param sealed whether that record is a {@code SEAL}
  */
-record RecoveredLog(EntryList entries, List<Segment> segments, int size, int checksum, boolean sealed) {
+record RecoveredLog(InMemoryLog entries, List<Segment> segments, int size, int checksum, boolean sealed) {
     RecoveredLog {
         segments = List.copyOf(segments);
     }
 
     /** A server's first start. */
     static RecoveredLog nothing() {
-        return new RecoveredLog(new EntryList(), List.of(), 0, 0, true);
+        return new RecoveredLog(new InMemoryLog(), List.of(), 0, 0, true);
     }
 }

@@ -16,14 +16,14 @@ final class SegmentLog {
     private static final byte[] NO_DATA = {};
 
     private final Storage storage;
-    private final SyncedMarks marks;
+    private final SyncedMarkFile marks;
     private final long segmentBytes;
     private final ArrayDeque<Segment> segments;
     private int size;
     private int checksum;
     private boolean unsynced;
 
-    SegmentLog(Storage storage, SyncedMarks marks, long segmentBytes, RecoveredLog found) {
+    SegmentLog(Storage storage, SyncedMarkFile marks, long segmentBytes, RecoveredLog found) {
         this.storage = storage;
         this.marks = marks;
         this.segmentBytes = segmentBytes;
@@ -41,7 +41,7 @@ final class SegmentLog {
     void adopt(long last, long lastTerm) {
         sync(last, lastTerm);
         if (!marks.latest().equals(mark())) {
-            StorageFailures.ifSpace(() -> marks.rewrite(mark()));
+            StorageFailureClassifier.ifSpace(() -> marks.rewrite(mark()));
         }
     }
 
@@ -88,8 +88,8 @@ final class SegmentLog {
         if (!unsynced) {
             return;
         }
-        StorageFailures.ifSpace(() -> put(LogRecord.Type.SEAL, last, lastTerm));
-        StorageFailures.asFailed(() -> storage.sync(active().name()));
+        StorageFailureClassifier.ifSpace(() -> put(LogRecord.Type.SEAL, last, lastTerm));
+        StorageFailureClassifier.asFailed(() -> storage.sync(active().name()));
         unsynced = false;
         note();
     }
@@ -128,7 +128,7 @@ final class SegmentLog {
     }
 
     private void note() {
-        StorageFailures.ifSpace(() -> marks.note(mark()));
+        StorageFailureClassifier.ifSpace(() -> marks.note(mark()));
     }
 
     private void put(LogRecord.Type type, long index, long term) {

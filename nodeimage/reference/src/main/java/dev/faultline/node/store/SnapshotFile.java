@@ -26,7 +26,7 @@ record SnapshotFile(SnapshotInfo info, byte[] state) {
 
     static SnapshotFile read(Storage storage, boolean checked) {
         ByteBuffer content = ChecksumEnvelope.open(storage, NAME, BYTES_MIN, checked);
-        FormatVersions.require(NAME, VERSION, content.getInt());
+        FormatVersionCheck.require(NAME, VERSION, content.getInt());
         long index = content.getLong();
         long term = content.getLong();
         int length = content.getInt();

@@ -27,7 +27,7 @@ final class StateFile {
 
     static Content read(Storage storage, boolean checked) {
         ByteBuffer content = ChecksumEnvelope.open(storage, NAME, BYTES, checked);
-        FormatVersions.require(NAME, VERSION, content.getInt());
+        FormatVersionCheck.require(NAME, VERSION, content.getInt());
         HardState state = new HardState(content.getLong(), content.getInt());
         return new Content(state, new SyncedMark(content.getLong(), content.getLong()));
     }

@@ -28,7 +28,7 @@ public final class ConfigsAndSecrets {
      *
      * @param access its mode and owner in the container, if specified
      */
-    public record Given(Path file, Optional<CopiedFiles.Access> access) {}
+    public record Given(Path file, Optional<BindMountCopier.Access> access) {}
 
     /** The files of a service, by their paths in its container. */
     public Map<String, Given> of(Setting service) {
@@ -56,7 +56,7 @@ public final class ConfigsAndSecrets {
         }
     }
 
-    private static Optional<CopiedFiles.Access> access(Setting service, Setting used) {
+    private static Optional<BindMountCopier.Access> access(Setting service, Setting used) {
         if (used.isText()
                 || Stream.of("mode", "uid", "gid")
                         .allMatch(name -> used.get(name).isEmpty())) {
@@ -65,7 +65,7 @@ public final class ConfigsAndSecrets {
         if (service.get("read_only", Setting::yes).orElse(false)) {
             throw used.wrong("mode, uid and gid are not supported in a read_only service: remove them");
         }
-        return Optional.of(new CopiedFiles.Access(
+        return Optional.of(new BindMountCopier.Access(
                 used.get("mode", ConfigsAndSecrets::mode).orElse(READABLE),
                 used.get("uid", id -> id.number(0, ID_MAX)).orElse(0L),
                 used.get("gid", id -> id.number(0, ID_MAX)).orElse(0L)));

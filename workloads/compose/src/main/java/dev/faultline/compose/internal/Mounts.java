@@ -105,7 +105,7 @@ public final class Mounts {
                 .withType(MountType.VOLUME)
                 .withTarget(point.target())
                 .withReadOnly(point.readOnly());
-        return point.noCopy() || (CopiedFiles.KEEPS_OWNERS && folders.containsKey(point.target()))
+        return point.noCopy() || (BindMountCopier.KEEPS_OWNERS && folders.containsKey(point.target()))
                 ? mount.withVolumeOptions(new VolumeOptions().withNoCopy(true))
                 : mount;
     }
@@ -134,6 +134,6 @@ public final class Mounts {
     /** Copies what the container may write to. */
     public void fill(DockerClient client, String container) {
         folders.forEach((target, source) -> declared.fill(client, container, source, target));
-        copied.forEach((target, file) -> CopiedFiles.put(client, container, file.file(), target, file.access()));
+        copied.forEach((target, file) -> BindMountCopier.put(client, container, file.file(), target, file.access()));
     }
 }

@@ -67,7 +67,7 @@ final class Privileges {
     private static String securityOption(Setting option) {
         String[] parts = option.text().split(option.text().contains("=") ? "=" : ":", 2);
         if (parts[0].equals("systempaths")) {
-            throw option.wrong("is not supported: " + ServiceKeys.REMOVE_HINT);
+            throw option.wrong("is not supported: " + ServiceKeyValidator.REMOVE_HINT);
         }
         if (parts.length == 1
                 || !parts[0].equals("seccomp")

@@ -3,7 +3,7 @@ package dev.faultline.compose.internal;
 import com.github.dockerjava.api.command.ExecCreateCmd;
 import com.github.dockerjava.api.model.RestartPolicy;
 import dev.faultline.compose.yaml.Setting;
-import dev.faultline.harness.internal.ShellWords;
+import dev.faultline.harness.internal.CommandSplitter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +161,7 @@ public final class ProcessSettings {
     private static List<String> arguments(Setting command) {
         return command.isList()
                 ? command.texts()
-                : ShellWords.splitAsCompose(
+                : CommandSplitter.splitAsCompose(
                         command.text(), missing -> command.wrong("is missing a closing " + missing));
     }
 }

@@ -87,7 +87,7 @@ final class ResourceLimits {
     }
 
     private static void requirePlain(Setting reserved) {
-        reserved.refuse(List.of("devices", "generic_resources"), ServiceKeys.REMOVE_HINT);
+        reserved.refuse(List.of("devices", "generic_resources"), ServiceKeyValidator.REMOVE_HINT);
         reserved.allow(List.of("cpus", "memory"));
     }
 

@@ -23,7 +23,7 @@ public record Service(
         ServiceImage image,
         int replicas,
         List<Integer> ports,
-        List<Dependency> needs,
+        List<DependsOnCondition> needs,
         Mounts mounts,
         HostSettings host,
         ContainerSetting trait,
@@ -37,23 +37,23 @@ public record Service(
      */
     public static Service of(
             Setting service, Volumes volumes, ConfigsAndSecrets given, SharedNetwork network, Set<String> present) {
-        ServiceKeys.check(service);
+        ServiceKeyValidator.check(service);
         Mounts mounts = Mounts.of(service, volumes, given);
         return new Service(
                 service,
                 ServiceImage.of(service),
                 ResourceLimits.replicas(service),
                 ServicePorts.of(service),
-                Dependency.of(service, present),
+                DependsOnCondition.of(service, present),
                 mounts,
-                HostNames.of(service, network),
+                HostAndDnsSettings.of(service, network),
                 ContainerSetting.all(List.of(
                         ProcessSettings.of(service),
                         Environment.of(service),
                         ResourceLimits.of(service),
                         Privileges.of(service),
                         HealthCheckSetting.of(service),
-                        HostNames.ofContainer(service))),
+                        HostAndDnsSettings.ofContainer(service))),
                 false);
     }
 

@@ -59,14 +59,14 @@ public final class ServiceImage {
     private static final Pattern NEWEST = Pattern.compile("always|refresh|daily|weekly|every_(?:\\d+[wdhms]){1,5}");
 
     private final String name;
-    private final List<ImageCommand> attempts;
+    private final List<DockerImageCli> attempts;
 
     /** Whether the harness can find or pull it through the Docker API if there is no {@code docker} command. */
     private final boolean plain;
 
     private boolean ready;
 
-    private ServiceImage(String name, List<ImageCommand> attempts, boolean plain) {
+    private ServiceImage(String name, List<DockerImageCli> attempts, boolean plain) {
         this.name = name;
         this.attempts = attempts;
         this.plain = plain;
@@ -89,10 +89,10 @@ public final class ServiceImage {
         Optional<String> platform = platform(service);
         String policy = service.get("pull_policy", given -> policy(given, build.isPresent()))
                 .orElse(build.isPresent() ? "build" : "missing");
-        ImageCommand find = ImageCommand.find(name, platform);
+        DockerImageCli find = DockerImageCli.find(name, platform);
         // A generated name is in no registry.
-        List<ImageCommand> pull = image.isPresent() ? List.of(ImageCommand.pull(name, platform)) : List.of();
-        List<ImageCommand> attempts = new ArrayList<>();
+        List<DockerImageCli> pull = image.isPresent() ? List.of(DockerImageCli.pull(name, platform)) : List.of();
+        List<DockerImageCli> attempts = new ArrayList<>();
         if (policy.equals("always")) {
             attempts.addAll(pull);
             build.ifPresent(any -> attempts.add(find));
@@ -133,7 +133,7 @@ public final class ServiceImage {
                         + "\" is not allowed (missing, always, never, daily, weekly, every_12h; build requires a build section)");
     }
 
-    private static ImageCommand build(Setting build, String name, Optional<String> platform) {
+    private static DockerImageCli build(Setting build, String name, Optional<String> platform) {
         List<String> words = new ArrayList<>(List.of("docker", "build", "--force-rm", "--tag", name));
         platform.ifPresent(given -> words.addAll(List.of("--platform", given)));
         Map<String, String> environment = new LinkedHashMap<>();
@@ -168,7 +168,7 @@ public final class ServiceImage {
         String dockerfile = build.isText()
                 ? ""
                 : build.get("dockerfile_inline", Setting::text).orElse("");
-        return new ImageCommand(words, environment, dockerfile, "");
+        return new DockerImageCli(words, environment, dockerfile, "");
     }
 
     /** For a remote context, Docker resolves the path itself. */
@@ -201,7 +201,7 @@ public final class ServiceImage {
     }
 
     /** The commands that can find, pull or build the image. They are tried in order until one succeeds. */
-    public List<ImageCommand> attempts() {
+    public List<DockerImageCli> attempts() {
         return attempts;
     }
 
@@ -221,7 +221,7 @@ public final class ServiceImage {
     private void prepare() {
         try {
             String failure = "";
-            for (ImageCommand attempt : attempts) {
+            for (DockerImageCli attempt : attempts) {
                 Optional<String> failed = attempt.run();
                 if (failed.isEmpty()) {
                     return;

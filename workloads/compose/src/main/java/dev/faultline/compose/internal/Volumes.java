@@ -74,7 +74,7 @@ public final class Volumes {
                 .orElseThrow(() -> new IllegalStateException("the container has no volume at " + target));
         synchronized (filled) {
             if (!filled.contains(volume)) {
-                CopiedFiles.fill(client, user, volume, folder);
+                BindMountCopier.fill(client, user, volume, folder);
                 filled.add(volume);
             }
         }

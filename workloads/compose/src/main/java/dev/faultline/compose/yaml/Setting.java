@@ -1,7 +1,7 @@
 package dev.faultline.compose.yaml;
 
 import dev.faultline.checkers.internal.BadInputException;
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.harness.option.Words;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -193,12 +193,12 @@ public final class Setting {
 
     /** A duration with its unit, such as {@code 1m30s}, as Compose's own keys require. */
     public Duration duration() {
-        return duration(OptionValues.duration(text()));
+        return duration(OptionValueParser.duration(text()));
     }
 
     /** A duration of {@code x-faultline}. As on the command line, a bare number is seconds. */
     public Duration durationOrSeconds() {
-        return duration(OptionValues.durationOrSeconds(text()));
+        return duration(OptionValueParser.durationOrSeconds(text()));
     }
 
     private Duration duration(OptionalDouble nanos) {

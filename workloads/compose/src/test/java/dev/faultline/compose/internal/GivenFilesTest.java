@@ -29,12 +29,12 @@ class GivenFilesTest {
                 "{secrets: [{source: key, uid: '999', gid: '998', mode: 0640}], configs: [{source: conf, mode: '555'},"
                         + " conf]}");
 
-        assertThat(files.get("/run/secrets/key").access()).contains(new CopiedFiles.Access(0440, 999, 998));
+        assertThat(files.get("/run/secrets/key").access()).contains(new BindMountCopier.Access(0440, 999, 998));
         assertThat(files.get("/conf").access()).isEmpty();
         assertThat(given("{configs: [{source: conf, mode: '555'}]}")
                         .get("/conf")
                         .access())
-                .contains(new CopiedFiles.Access(0555, 0, 0));
+                .contains(new BindMountCopier.Access(0555, 0, 0));
     }
 
     @Test

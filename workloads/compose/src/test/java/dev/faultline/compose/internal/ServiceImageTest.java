@@ -56,7 +56,7 @@ class ServiceImageTest {
     void build_arguments_stay_off_the_command_line_unless_docker_itself_would_obey_them() {
         String service = "{image: db, build: {context: 'git@a:b', args: {TOKEN: hush, DOCKER_HOST: other}}}";
 
-        ImageCommand build = ServiceImage.of(YamlFile.parse(service, "a.yaml", text -> text))
+        DockerImageCli build = ServiceImage.of(YamlFile.parse(service, "a.yaml", text -> text))
                 .attempts()
                 .get(0);
 
@@ -67,11 +67,11 @@ class ServiceImageTest {
     @Test
     void a_local_image_of_another_architecture_counts_as_missing() throws IOException, InterruptedException {
         String expected =
-                ImageCommand.find("db", Optional.of("linux/aarch64/v8")).expected();
+                DockerImageCli.find("db", Optional.of("linux/aarch64/v8")).expected();
 
-        assertThat(new ImageCommand(List.of("echo", "arm64"), Map.of(), "", expected).run())
+        assertThat(new DockerImageCli(List.of("echo", "arm64"), Map.of(), "", expected).run())
                 .isEmpty();
-        assertThat(new ImageCommand(List.of("echo", "amd64"), Map.of(), "", expected).run())
+        assertThat(new DockerImageCli(List.of("echo", "amd64"), Map.of(), "", expected).run())
                 .contains("the local image is for amd64, not for arm64");
     }
 
@@ -81,7 +81,7 @@ class ServiceImageTest {
                 " > [2/2] RUN fetch hush:\n0.21 sh: fetch: not found\n------\nDockerfile:2\n--------------------\n"
                         + "   2 | >>> RUN fetch $TOKEN\n".repeat(9) + "--------------------\nERROR: failed to solve\n";
 
-        assertThat(new ImageCommand(List.of("sh", "-c", "cat; exit 1"), Map.of("TOKEN", "hush"), output, "")
+        assertThat(new DockerImageCli(List.of("sh", "-c", "cat; exit 1"), Map.of("TOKEN", "hush"), output, "")
                         .run()
                         .orElseThrow())
                 .endsWith("RUN fetch ${TOKEN}: | 0.21 sh: fetch: not found | ERROR: failed to solve");
@@ -93,7 +93,7 @@ class ServiceImageTest {
                 new TreeMap<>(Map.of("HOST", "acme", "KEY", "first\nsecond", "URL", "me:hush@acme"));
         String output = "0.1 first\n0.1 second\nRUN fetch me:hush@acme\n";
 
-        assertThat(new ImageCommand(List.of("sh", "-c", "cat; exit 1"), arguments, output, "")
+        assertThat(new DockerImageCli(List.of("sh", "-c", "cat; exit 1"), arguments, output, "")
                         .run()
                         .orElseThrow())
                 .endsWith("0.1 ${KEY} | 0.1 ${KEY} | RUN fetch ${URL}");
@@ -101,7 +101,7 @@ class ServiceImageTest {
 
     @Test
     void a_command_that_hangs_fails_at_its_time_limit() throws IOException, InterruptedException {
-        assertThat(new ImageCommand(List.of("sleep", "600"), Map.of(), "", "").run(Duration.ofMillis(100)))
+        assertThat(new DockerImageCli(List.of("sleep", "600"), Map.of(), "", "").run(Duration.ofMillis(100)))
                 .hasValueSatisfying(why -> assertThat(why).contains("did not finish within 0.1 s"));
     }
 }

@@ -66,15 +66,15 @@ public final class CapacityPage {
         PlainPage.table(
                 html,
                 true,
-                Stream.concat(StepText.COLUMNS.stream().map(name -> "#" + name), Stream.of("result"))
+                Stream.concat(StepFormatter.COLUMNS.stream().map(name -> "#" + name), Stream.of("result"))
                         .toArray(String[]::new));
         for (StepResult step : scenario.capacity().steps()) {
             html.open("tr", "class", "r");
-            List<String> cells = StepText.cells(step);
+            List<String> cells = StepFormatter.cells(step);
             for (int i = 0; i < cells.size(); i++) {
-                html.leaf("td", cells.get(i), "class", "n", "data-l", StepText.COLUMNS.get(i));
+                html.leaf("td", cells.get(i), "class", "n", "data-l", StepFormatter.COLUMNS.get(i));
             }
-            html.leaf("td", StepText.result(step), "data-l", "result").close();
+            html.leaf("td", StepFormatter.result(step), "data-l", "result").close();
         }
         html.close().close().close();
     }

@@ -1,7 +1,7 @@
 package dev.faultline.capacity.internal;
 
 import dev.faultline.harness.objective.Objective;
-import dev.faultline.harness.objective.internal.Latency;
+import dev.faultline.harness.objective.internal.LatencyMetric;
 import dev.faultline.harness.option.Amounts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public record CapacitySettings(
      */
     public static List<Objective> objectives(List<Objective> given) {
         for (Objective objective : given) {
-            boolean isLatency = Latency.named(metric(objective))
+            boolean isLatency = LatencyMetric.named(metric(objective))
                     .filter(latency -> !latency.word().endsWith("-faults"))
                     .isPresent();
             if (!isLatency && !RATIOS.contains(metric(objective))) {

@@ -46,9 +46,9 @@ final class CpuMeter implements CpuCounters.Source, AutoCloseable {
     private record Container(String name, Shell.Session shell, BlockingQueue<String> lines) {}
 
     private final List<Container> containers = new ArrayList<>();
-    private final MachineSpeed speed;
+    private final MachineSpeedMeter speed;
 
-    CpuMeter(List<Node> nodes, Topology topology, MachineSpeed speed) {
+    CpuMeter(List<Node> nodes, Topology topology, MachineSpeedMeter speed) {
         this.speed = speed;
         for (Node node : nodes) {
             BlockingQueue<String> lines = new LinkedBlockingQueue<>();

@@ -93,7 +93,7 @@ final class StepRunner {
     private Optional<StepResult> step(double rate, CpuCounters.Source meter) throws InterruptedException {
         CpuCounters before = meter.read();
         long began = clock.nanos();
-        StepLoad load = offer(rate, settings.step());
+        OpenLoopStep load = offer(rate, settings.step());
         if (session.stopped().getAsBoolean()) {
             return Optional.empty();
         }
@@ -130,15 +130,15 @@ final class StepRunner {
         return Optional.of(STOPPED);
     }
 
-    private StepLoad offer(double rate, Duration length) throws InterruptedException {
-        StepLoad load = new StepLoad(operations, check.clients(), rate, length);
+    private OpenLoopStep offer(double rate, Duration length) throws InterruptedException {
+        OpenLoopStep load = new OpenLoopStep(operations, check.clients(), rate, length);
         session.perform(Generators.onClients(load));
         operations = (ConnectingGenerator) load.rest();
         sent += load.requests().stream().filter(request -> !request.isDropped()).count();
         return load;
     }
 
-    private StepResult measure(StepLoad load, double rate, Duration length, CpuUse cpu) {
+    private StepResult measure(OpenLoopStep load, double rate, Duration length, CpuUse cpu) {
         StepResult step = check.of(load.requests(), rate, length, cpu, unloadedMillis);
         Double median = step.p50Millis();
         if (step.passed() && median != null) {

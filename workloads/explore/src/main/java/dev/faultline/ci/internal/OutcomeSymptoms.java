@@ -1,6 +1,6 @@
 package dev.faultline.ci.internal;
 
-import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
@@ -14,13 +14,13 @@ public final class OutcomeSymptoms {
 
     /** Empty for a run that was not stored, since a sweep stores every unexpected one. */
     public static List<String> of(Outcome outcome) {
-        return of(outcome, KnownBugs.NONE);
+        return of(outcome, MutedSymptoms.NONE);
     }
 
     /** The same for a test that mutes symptoms. */
-    public static List<String> of(Outcome outcome, KnownBugs known) {
+    public static List<String> of(Outcome outcome, MutedSymptoms known) {
         if (outcome.verdict().equals("crashed")) {
-            return ResultRecorder.symptomsOfCrash(outcome.sentence());
+            return TestHistoryRecorder.symptomsOfCrash(outcome.sentence());
         }
         Path folder = outcome.folder();
         return folder == null

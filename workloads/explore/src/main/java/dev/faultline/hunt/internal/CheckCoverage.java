@@ -1,9 +1,9 @@
 package dev.faultline.hunt.internal;
 
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
-import dev.faultline.harness.store.internal.CheckRecord.Phase;
-import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord.Phase;
+import dev.faultline.harness.store.internal.CheckResultRecord.When;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public enum CheckCoverage {
     static final BinaryOperator<CheckCoverage> BEST = BinaryOperator.maxBy(Comparator.naturalOrder());
 
     /** The checks of one round, by name. */
-    static Map<String, CheckCoverage> of(List<CheckRecord> records) {
+    static Map<String, CheckCoverage> of(List<CheckResultRecord> records) {
         Map<String, CheckCoverage> checks = new TreeMap<>();
         records.stream()
                 .filter(record -> record.when() == When.SOMETIMES)
@@ -34,7 +34,7 @@ public enum CheckCoverage {
         return checks;
     }
 
-    private static CheckCoverage of(CheckRecord record) {
+    private static CheckCoverage of(CheckResultRecord record) {
         if (record.outcome() == Outcome.TRUE) {
             return REACHED;
         }

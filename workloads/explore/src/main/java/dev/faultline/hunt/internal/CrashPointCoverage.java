@@ -32,7 +32,7 @@ final class CrashPointCoverage {
     private final ResumedHunt continuation;
 
     /** The crash-point searches, each with what its repetitions have shown. */
-    private final List<TrapSearch> pointSearches = new ArrayList<>();
+    private final List<CulpritTrapSearch> pointSearches = new ArrayList<>();
 
     private final Set<RoundResult> stoppedRounds = new HashSet<>();
 
@@ -61,9 +61,9 @@ final class CrashPointCoverage {
         }
         if (!searched.isConfirmation()) {
             censuses.put(round.workload(), pointSearch);
-            pointSearches.add(new TrapSearch(round, searched));
+            pointSearches.add(new CulpritTrapSearch(round, searched));
         } else if (!stopped && !pointSearches.isEmpty()) {
-            TrapSearch search = pointSearches.get(pointSearches.size() - 1);
+            CulpritTrapSearch search = pointSearches.get(pointSearches.size() - 1);
             search.learn(round, searched);
             if (round.symptoms().stream().anyMatch(symptom -> symptom.startsWith(FailedStartRule.NAME + ":"))) {
                 unconfirmed.remove(search.origin);
@@ -80,7 +80,7 @@ final class CrashPointCoverage {
         outlasted.addAll(searched.outlasted());
     }
 
-    private CrashPointState state(Trial trial, TrapSearch search) {
+    private CrashPointState state(Trial trial, CulpritTrapSearch search) {
         if (trial.fault() != null && search.blames(trial.pair())) {
             return search.confirmation().orElseThrow().violated() ? CrashPointState.VIOLATION : CrashPointState.DAMAGE;
         }
@@ -105,7 +105,7 @@ final class CrashPointCoverage {
     }
 
     /** A crash-point search reads the logs after each trial, so a fatal line casts no doubt on the other trials. */
-    private boolean isTrusted(TrapSearch search) {
+    private boolean isTrusted(CulpritTrapSearch search) {
         RoundResult round = search.origin;
         boolean harmless = !round.violated() || (Symptoms.areOnlyLogLines(round.symptoms()) && !round.suspicious());
         return search.confirmation().isPresent() || stoppedRounds.contains(round) || (harmless && round.isConclusive());
@@ -176,7 +176,7 @@ final class CrashPointCoverage {
     }
 
     /** The search that this round has begun, or belongs to. */
-    Optional<TrapSearch> searchOf(RoundResult round) {
+    Optional<CulpritTrapSearch> searchOf(RoundResult round) {
         return pointSearches.stream()
                 .filter(search -> search.origin.number() <= round.number()
                         && round.number() <= search.origin.number() + search.rounds())

@@ -1,6 +1,6 @@
 package dev.faultline.hunt.internal;
 
-import dev.faultline.harness.run.internal.settings.ExtendLoad;
+import dev.faultline.harness.run.internal.settings.ExtendLoadOption;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.time.Dice;
@@ -183,6 +183,7 @@ record FaultMix(
 
     /** Operations need not succeed during the faults, and a later round draws the faults for which this one has no time. */
     static TestSettings withManyFaults(TestSettings settings) {
-        return settings.with(Setting.SAFETY_ONLY, true).withEntry(Setting.OPTIONS, ExtendLoad.OPTION.name(), "no");
+        return settings.with(Setting.SAFETY_ONLY, true)
+                .withEntry(Setting.OPTIONS, ExtendLoadOption.OPTION.name(), "no");
     }
 }

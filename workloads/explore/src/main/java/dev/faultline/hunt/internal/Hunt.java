@@ -7,7 +7,7 @@ import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
-import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.time.Clock;
@@ -335,7 +335,7 @@ public final class Hunt {
             try {
 
                 checked(entry, RoundResult.of(entry.round, outcome, folder, scope), outcome);
-                ResultRecorder.images(folder).forEach(images::putIfAbsent);
+                TestHistoryRecorder.images(folder).forEach(images::putIfAbsent);
             } finally {
                 entry.round.search().over(test, folder, outcome);
             }

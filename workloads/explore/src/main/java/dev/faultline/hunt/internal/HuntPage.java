@@ -115,7 +115,7 @@ public record HuntPage(Path folder) {
         PlainPage.sign(html.open("p", "class", found.length() > HEADLINE_CHARS ? "totals" : "headline"), hunt.verdict())
                 .text(" " + found)
                 .close();
-        html.open("p", "class", "q").text(HuntText.time(hunt) + " · seed " + hunt.seed() + " · ");
+        html.open("p", "class", "q").text(HuntConsoleText.time(hunt) + " · seed " + hunt.seed() + " · ");
         PlainPage.link(html, "All runs", "../../index.html").close();
         hunt.findings().forEach(finding -> finding(html, finding, hunt, finished));
         shrunk(html, stall);
@@ -123,8 +123,8 @@ public record HuntPage(Path folder) {
         crashPoints(html, hunt);
         command(section(html, "Repeat the hunt"), hunt.command());
         html.close();
-        paragraphs(html, "Known symptoms", HuntText.known(hunt));
-        paragraphs(html, "Failed starts", HuntText.remarks(hunt));
+        paragraphs(html, "Known symptoms", HuntConsoleText.known(hunt));
+        paragraphs(html, "Failed starts", HuntConsoleText.remarks(hunt));
         covered(html, hunt);
         section(html, "Not covered").open("ul", "class", "q");
         hunt.notCovered().forEach(line -> html.leaf("li", line));
@@ -150,7 +150,7 @@ public record HuntPage(Path folder) {
         section(html, "Crash images")
                 .leaf(
                         "p",
-                        HuntText.images(hunt).orElseThrow()
+                        HuntConsoleText.images(hunt).orElseThrow()
                                 + ". Possible images that were not checked may include duplicates.");
         PlainPage.table(html, true, "call, file and shape", "#possible", "#passed", "#failed");
         for (CrashImagesRecord.Coverage row : hunt.crashImages().table()) {
@@ -168,7 +168,7 @@ public record HuntPage(Path folder) {
         section(html, "Crash points")
                 .leaf(
                         "p",
-                        HuntText.points(hunt).orElseThrow()
+                        HuntConsoleText.points(hunt).orElseThrow()
                                 + ". That counts each call once, and only on files with data. An empty cell does not apply.");
         html.open("ul", "class", "pair-states");
         points.table().stream()
@@ -251,12 +251,12 @@ public record HuntPage(Path folder) {
                 .map(run -> ViolationView.of(RunReader.read(new RunFolder(Path.of(run)))))
                 .filter(pictures -> !pictures.isEmpty());
         html.open("section", "class", "card finding")
-                .leaf("h2", why.map(ViolationView::headline).orElse(HuntText.reason(round)));
+                .leaf("h2", why.map(ViolationView::headline).orElse(HuntConsoleText.reason(round)));
         Optional.ofNullable(finding.cause())
                 .ifPresent(cause -> html.leaf("p", VerdictProse.sentence(cause), "class", "strong"));
-        html.open("p", "class", "q").text("Symptom: " + HuntText.symptoms(finding, hunt) + ". ");
+        html.open("p", "class", "q").text("Symptom: " + HuntConsoleText.symptoms(finding, hunt) + ". ");
         link(html, "Report of round " + round.number(), round.run())
-                .text(": " + String.join("; ", HuntText.notes(finding)) + ".")
+                .text(": " + String.join("; ", HuntConsoleText.notes(finding)) + ".")
                 .close();
         why.ifPresent(pictures -> pictures.draw(html));
         shrunk(html, finding.shrunk());
@@ -313,8 +313,8 @@ public record HuntPage(Path folder) {
         html.leaf("b", round.number() + " " + round.workload()).leaf("small", round.style());
         PlainPage.sign(html, round.crashed() ? VerdictKind.UNKNOWN.word() : round.verdict())
                 .close();
-        link(html.open("td", "class", "rs", "data-l", "result"), HuntText.reason(round), round.run())
-                .leaf("small", HuntText.settings(round))
+        link(html.open("td", "class", "rs", "data-l", "result"), HuntConsoleText.reason(round), round.run())
+                .leaf("small", HuntConsoleText.settings(round))
                 .leaf("small", round.command())
                 .close();
         number(html, "seconds", Math.round(round.seconds()));

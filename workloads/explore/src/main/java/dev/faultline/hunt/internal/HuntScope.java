@@ -7,8 +7,8 @@ import dev.faultline.harness.fault.Aim;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.resolve.TimingOptions;
-import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.resolve.FaultTimingOptions;
+import dev.faultline.harness.run.internal.settings.InitialNodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -108,7 +108,7 @@ public record HuntScope(
 
     /** The nodes that a trap or a final restart may hit in a cluster of this size. */
     List<String> hittable(int nodes) {
-        return TimingOptions.hittable(TestSettings.DEFAULTS.with(Setting.TARGETS, targets), system, nodes);
+        return FaultTimingOptions.hittable(TestSettings.DEFAULTS.with(Setting.TARGETS, targets), system, nodes);
     }
 
     /** The kill that the system claims to tolerate, if any. */
@@ -153,7 +153,7 @@ public record HuntScope(
     /** The nodes with data that this fault may hit whichever node leads, by its own target or else by those of the hunt. */
     List<String> damageable(String word, int nodes) {
         String[] parts = word.split("@", 2);
-        List<String> names = NodeNames.of(nodes);
+        List<String> names = InitialNodeNames.of(nodes);
         Topology topology = system.topology(names);
         List<Aim> aims = (parts.length == 2 ? List.of(parts[1]) : targets)
                 .stream()

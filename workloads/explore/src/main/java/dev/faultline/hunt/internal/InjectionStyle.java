@@ -7,12 +7,12 @@ import java.util.Locale;
 
 /** How a round injects its faults. A hunt first tries the styles in this order. */
 enum InjectionStyle {
-    /** A recorded load, and a start on each of its crash images. {@link CrashImageRounds} gives these a share of the time. */
+    /** A recorded load, and a start on each of its crash images. {@link CrashImageRoundPlanner} gives these a share of the time. */
     CRASH_IMAGES(1),
 
     /** Many quick crashes under heavy load, often of all nodes: these find writes that were acknowledged too early. */
     CRASHES(3),
-    /** A crash-point search, or the repetition of its finding. {@link CrashPointRounds} gives these a share of the time. */
+    /** A crash-point search, or the repetition of its finding. {@link CrashPointRoundPlanner} gives these a share of the time. */
     CRASH_POINTS(1),
     /** A few faults that last long enough for the other nodes to elect a new leader and go on. */
     FAILOVER(3),

@@ -2,7 +2,7 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.store.internal.CrashTrialsRecord.Pair;
 import dev.faultline.harness.store.internal.TestHistory;
-import dev.faultline.harness.store.internal.TestResult;
+import dev.faultline.harness.store.internal.TestHistoryEntry;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -34,12 +34,12 @@ public record ResumedHunt(@Nullable String after, Set<Pair> passed, Set<Pair> la
      * @throws IllegalArgumentException if the history has no such hunt
      */
     public static ResumedHunt read(Path results, String test, String wanted) {
-        List<TestResult> hunts = TestHistory.read(results).track(test).stream()
+        List<TestHistoryEntry> hunts = TestHistory.read(results).track(test).stream()
                 .flatMap(track -> track.sessions().stream())
                 .flatMap(session -> session.results().stream())
                 .toList();
-        Optional<TestResult> latest = hunts.stream().reduce((older, newer) -> newer);
-        Optional<TestResult> chosen = switch (wanted) {
+        Optional<TestHistoryEntry> latest = hunts.stream().reduce((older, newer) -> newer);
+        Optional<TestHistoryEntry> chosen = switch (wanted) {
             case "none" -> Optional.empty();
             case "latest" -> latest;
             default ->
@@ -54,14 +54,17 @@ public record ResumedHunt(@Nullable String after, Set<Pair> passed, Set<Pair> la
         return new ResumedHunt(passed.isEmpty() ? null : chosen.orElseThrow().began(), passed, pairs(latest));
     }
 
-    private static Set<Pair> pairs(Optional<TestResult> hunt) {
+    private static Set<Pair> pairs(Optional<TestHistoryEntry> hunt) {
         Set<Pair> pairs = new HashSet<>();
-        hunt.map(TestResult::first).map(TestResult.Run::passed).orElse(Map.of()).forEach((point, effects) -> {
-            String[] words = point.split(" ", 3);
-            if (words.length == 3) {
-                effects.forEach(effect -> pairs.add(new Pair(effect, words[0], words[1], words[2])));
-            }
-        });
+        hunt.map(TestHistoryEntry::first)
+                .map(TestHistoryEntry.Run::passed)
+                .orElse(Map.of())
+                .forEach((point, effects) -> {
+                    String[] words = point.split(" ", 3);
+                    if (words.length == 3) {
+                        effects.forEach(effect -> pairs.add(new Pair(effect, words[0], words[1], words[2])));
+                    }
+                });
         return Set.copyOf(pairs);
     }
 

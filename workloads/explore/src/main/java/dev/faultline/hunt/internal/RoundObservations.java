@@ -8,7 +8,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.CrashPoints;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public record RoundObservations(
 
     /** A simulated hunt learns only about the checks. */
     static RoundObservations inSimulation(RunFolder folder) {
-        Map<String, CheckCoverage> checks = CheckCoverage.of(CheckRecord.read(folder));
+        Map<String, CheckCoverage> checks = CheckCoverage.of(CheckResultRecord.read(folder));
         return new RoundObservations(
                 Map.of(), Set.of(), List.of(), Map.of(), false, checks, Optional.empty(), Optional.empty());
     }
@@ -87,7 +87,7 @@ public record RoundObservations(
                         .anyMatch(one -> one.point().startsWith("create ")
                                 && one.firstMillis() > WARM_MILLIS
                                 && one.firstMillis() < firstFault),
-                CheckCoverage.of(CheckRecord.read(folder)),
+                CheckCoverage.of(CheckResultRecord.read(folder)),
                 RoundTrials.in(folder, verdict),
                 CrashImagesRecord.read(folder));
     }

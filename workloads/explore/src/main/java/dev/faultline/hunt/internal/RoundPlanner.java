@@ -57,9 +57,9 @@ final class RoundPlanner {
     private final RoundResolver tests;
     private final Seed seed;
     private final SweepExecutor.Kept kept;
-    private final SimulatedRounds simulated;
+    private final SimulatedRoundPlanner simulated;
     private final LearnedSettings lessons;
-    private final TrapChoice traps;
+    private final RareTrapChooser traps;
     private final List<Check> checks;
     private final Set<String> reported = new HashSet<>();
     private final Map<String, Double> workloadTurns = new HashMap<>();
@@ -67,8 +67,8 @@ final class RoundPlanner {
     private final Map<Pair, Integer> pairTurns = new HashMap<>();
     private final Map<String, GuidedSearch> searches = new HashMap<>();
     private final Set<String> used = new HashSet<>();
-    final CrashImageRounds images;
-    CrashPointRounds pointSearches;
+    final CrashImageRoundPlanner images;
+    CrashPointRoundPlanner pointSearches;
     private boolean imagesRuledOut;
     private int planned;
     private boolean searched;
@@ -108,13 +108,13 @@ final class RoundPlanner {
         this.tests = tests;
         this.seed = seed;
         this.lessons = new LearnedSettings(scope.system());
-        this.simulated = new SimulatedRounds(scope, lessons, tests.choosesLatency());
-        this.traps = new TrapChoice(scope);
+        this.simulated = new SimulatedRoundPlanner(scope, lessons, tests.choosesLatency());
+        this.traps = new RareTrapChooser(scope);
         this.checks = scope.checks().stream()
                 .sorted(Comparator.comparingInt(check -> isMain(check) ? MAIN.indexOf(check.name()) : MAIN.size()))
                 .toList();
-        this.images = new CrashImageRounds(scope, budget);
-        this.pointSearches = new CrashPointRounds(
+        this.images = new CrashImageRoundPlanner(scope, budget);
+        this.pointSearches = new CrashPointRoundPlanner(
                 scope,
                 checks.stream()
                         .filter(check -> DURABLE.contains(check.name()))
@@ -155,7 +155,7 @@ final class RoundPlanner {
     }
 
     /** All crash-point searches have the same variables, so that the points of one census apply to the others. */
-    private Round ofStorage(InjectionStyle style, CrashPointRounds.Plan plan) {
+    private Round ofStorage(InjectionStyle style, CrashPointRoundPlanner.Plan plan) {
         used.add(plan.check().name());
         searched = true;
         Map<String, String> variables =
@@ -247,7 +247,7 @@ final class RoundPlanner {
         TestSettings load =
                 RoundLoad.of(check, style, turn, scope, lessons, dice).applyTo(tests.common());
         FaultMix mix = FaultMix.of(style, turn, scope, lessons, dice);
-        TestSettings real = new RealTimeRound(scope, lessons, traps).settings(style, mix, load, dice);
-        return DURABLE.contains(check.name()) ? RealTimeRound.withTimeToReadAll(real) : real;
+        TestSettings real = new RealTimeRoundSettings(scope, lessons, traps).settings(style, mix, load, dice);
+        return DURABLE.contains(check.name()) ? RealTimeRoundSettings.withTimeToReadAll(real) : real;
     }
 }

@@ -2,7 +2,7 @@ package dev.faultline.hunt.internal;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.faultline.checkers.history.History;
-import dev.faultline.harness.internal.RecordedHistory;
+import dev.faultline.harness.internal.RecordedHistoryReader;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Vacuity;
 import dev.faultline.harness.run.internal.verdict.FailedStartRule;
@@ -186,7 +186,7 @@ public record RoundResult(
         if (faults.faults().isEmpty() || faults.faults().get(0).majority().isEmpty()) {
             return false;
         }
-        History history = RecordedHistory.read(folder.history());
+        History history = RecordedHistoryReader.read(folder.history());
         History served = Vacuity.without(test.workload().servedLocally(), history);
         return Vacuity.okDuring(served, faults.faults().get(0)) == 0;
     }

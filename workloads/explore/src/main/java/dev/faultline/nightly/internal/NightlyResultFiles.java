@@ -1,15 +1,15 @@
 package dev.faultline.nightly.internal;
 
-import dev.faultline.ci.internal.KnownBugs;
+import dev.faultline.ci.internal.MutedSymptoms;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.harness.internal.TextFiles;
-import dev.faultline.harness.run.internal.results.ResultRecorder;
-import dev.faultline.harness.run.internal.results.ResultRecorder.Ending;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder.Ending;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.internal.SingleTestHistory;
 import dev.faultline.harness.store.internal.SingleTestHistory.Session;
 import dev.faultline.harness.store.internal.TestHistory;
-import dev.faultline.harness.store.internal.TestResult;
+import dev.faultline.harness.store.internal.TestHistoryEntry;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.nightly.JUnitXml;
 import dev.faultline.nightly.Night;
@@ -49,14 +49,14 @@ public final class NightlyResultFiles {
     private final Path results;
     private final Path folder;
     private final Map<String, Subject> subjects;
-    private final ResultRecorder recorder;
+    private final TestHistoryRecorder recorder;
     private final Set<Ran> recorded = Collections.newSetFromMap(new IdentityHashMap<>());
     private final @Nullable Night before;
     private final TestHistory earlier;
-    private final List<TestResult> failuresOfOtherJobs;
+    private final List<TestHistoryEntry> failuresOfOtherJobs;
 
     /** What a test runs on, and which of its symptoms are muted. */
-    public record Subject(SystemUnderTest system, KnownBugs known) {}
+    public record Subject(SystemUnderTest system, MutedSymptoms known) {}
 
     /**
      * @param planned the night without any runs
@@ -73,7 +73,7 @@ public final class NightlyResultFiles {
         this.results = results;
         this.folder = Files.createDirectories(results.resolve("nightly"));
         this.subjects = new TreeMap<>(subjects);
-        this.recorder = new ResultRecorder(results, SOURCE, Instant.parse(planned.began()), environment);
+        this.recorder = new TestHistoryRecorder(results, SOURCE, Instant.parse(planned.began()), environment);
         Path last = folder.resolve("nightly.json");
         if (Files.exists(last)) {
             adopt(results, Json.read(last, Night.class), planned);
@@ -88,7 +88,7 @@ public final class NightlyResultFiles {
     }
 
     /** A job that tests another commit may have the fix, so it does not inherit a failure. */
-    private Stream<TestResult> failuresSince(Tested test, Instant since) {
+    private Stream<TestHistoryEntry> failuresSince(Tested test, Instant since) {
         return failures(
                         test,
                         track -> nights(track)
@@ -98,7 +98,7 @@ public final class NightlyResultFiles {
                         result.commit(), recorder.commit(subject(test).system())));
     }
 
-    private Stream<TestResult> failures(Tested test, Function<SingleTestHistory, List<Session>> jobs) {
+    private Stream<TestHistoryEntry> failures(Tested test, Function<SingleTestHistory, List<Session>> jobs) {
         return earlier.track(test.test()).map(jobs).orElse(List.of()).stream()
                 .flatMap(Session::failures)
                 .filter(result -> !subject(test).known().mute(result.symptoms()));
@@ -109,7 +109,7 @@ public final class NightlyResultFiles {
     }
 
     /** The failures that count among those of this night's earlier jobs. Passing with other seeds does not undo them. */
-    public List<TestResult> failuresOfOtherJobs() {
+    public List<TestHistoryEntry> failuresOfOtherJobs() {
         return failuresOfOtherJobs;
     }
 
@@ -150,10 +150,10 @@ public final class NightlyResultFiles {
     private static void adopt(Path results, Night old, Night planned) {
         Map<String, String> renamed = new HashMap<>();
         planned.tests().forEach(test -> renamed.putIfAbsent(test.name(), test.test()));
-        Map<List<Object>, TestResult> adopted = new LinkedHashMap<>();
+        Map<List<Object>, TestHistoryEntry> adopted = new LinkedHashMap<>();
         for (Tested test : old.tests()) {
             for (Ran run : test.runs()) {
-                TestResult result = new TestResult(
+                TestHistoryEntry result = new TestHistoryEntry(
                         renamed.getOrDefault(test.name(), test.test()),
                         SOURCE,
                         old.began(),
@@ -207,7 +207,7 @@ public final class NightlyResultFiles {
         return starts.isEmpty() ? null : new Night(starts.last().toString(), 0, tests, false);
     }
 
-    private static Ran outcome(TestResult result) {
+    private static Ran outcome(TestHistoryEntry result) {
         return new Ran(
                 0,
                 result.verdict(),

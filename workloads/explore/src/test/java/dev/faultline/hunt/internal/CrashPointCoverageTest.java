@@ -12,7 +12,7 @@ import dev.faultline.harness.store.internal.CrashTrialsRecord.Outcome;
 import dev.faultline.harness.store.internal.CrashTrialsRecord.Pair;
 import dev.faultline.harness.store.internal.CrashTrialsRecord.Trial;
 import dev.faultline.harness.store.internal.TestHistory;
-import dev.faultline.harness.store.internal.TestResult;
+import dev.faultline.harness.store.internal.TestHistoryEntry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +79,7 @@ class CrashPointCoverageTest {
     }
 
     private static HuntRecord hunt(RoundResult... rounds) {
-        Coverage coverage = new Coverage(SCOPE, ResumedHunt.NONE);
+        HuntTotals coverage = new HuntTotals(SCOPE, ResumedHunt.NONE);
         Stream.of(rounds).forEach(coverage::add);
         return coverage.record(1, "hunt", 10, 0.5, List.of());
     }
@@ -155,7 +155,7 @@ class CrashPointCoverageTest {
 
     @Test
     void a_stopped_sweep_keeps_its_pairs_but_does_not_make_the_hunt_pass() {
-        Coverage coverage = new Coverage(SCOPE, ResumedHunt.NONE);
+        HuntTotals coverage = new HuntTotals(SCOPE, ResumedHunt.NONE);
         coverage.addStopped(round("unknown", Ending.LIMIT, passed("a")));
 
         assertThat(coverage.passedOn()).containsOnlyKeys("write a load");
@@ -217,12 +217,13 @@ class CrashPointCoverageTest {
 
     /** Stores a hunt, and returns the files that the next one tries last. */
     private List<String> night(int day, String after, RoundResult... rounds) {
-        Coverage coverage = new Coverage(SCOPE, ResumedHunt.read(results, "hunt", after));
+        HuntTotals coverage = new HuntTotals(SCOPE, ResumedHunt.read(results, "hunt", after));
         Stream.of(rounds).forEach(coverage::add);
-        TestResult.Run run = new TestResult.Run("hunts/" + day, day, Map.of(), Map.of(), coverage.passedOn());
+        TestHistoryEntry.Run run =
+                new TestHistoryEntry.Run("hunts/" + day, day, Map.of(), Map.of(), coverage.passedOn());
         TestHistory.append(
                 results,
-                List.of(new TestResult(
+                List.of(new TestHistoryEntry(
                         "hunt", "hunt", "2026-01-0" + day + "T00:00:00Z", "valid", true, List.of(), 1, null, run)));
         return ResumedHunt.read(results, "hunt", "latest").passed().stream()
                 .map(Pair::file)

@@ -3,7 +3,7 @@ package dev.faultline.hunt.internal;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Words;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.sim.SimulationSource;
 import dev.faultline.systems.leader.SingleLeader;
@@ -22,7 +22,7 @@ final class Hunts {
     /** The simulated single-leader cluster, with three workloads to choose from. */
     static HuntScope scope(List<String> workloads, Map<String, String> options, List<String> faults) {
         List<Workload<?>> known = List.of(new Register(), new Append(), new Bank());
-        return new Guarantees(workloads, options, faults, List.of(), null, Map.of())
+        return new ClaimedGuarantees(workloads, options, faults, List.of(), null, Map.of())
                 .scope(new SingleLeader(), Words.byName(known, Workload::name), new SimulationSource());
     }
 
@@ -53,7 +53,7 @@ final class Hunts {
         return result(workload, style, verdict, ok, kills, RoundObservations.NOTHING);
     }
 
-    static RoundResult checked(String verdict, CheckRecord record) {
+    static RoundResult checked(String verdict, CheckResultRecord record) {
         var seen = new RoundObservations(
                 Map.of(),
                 Set.of(),

@@ -192,9 +192,9 @@ class RoundPlannerTest {
                 .withText(Setting.RATE, "60")
                 .withText(Setting.TIME_LIMIT, "30s")
                 .withText(Setting.OP_TIMEOUT, "2s");
-        assertThat(RealTimeRound.withTimeToReadAll(small).get(Setting.OP_TIMEOUT))
+        assertThat(RealTimeRoundSettings.withTimeToReadAll(small).get(Setting.OP_TIMEOUT))
                 .hasSeconds(2);
-        assertThat(RealTimeRound.withTimeToReadAll(small.withText(Setting.RATE, "490"))
+        assertThat(RealTimeRoundSettings.withTimeToReadAll(small.withText(Setting.RATE, "490"))
                         .get(Setting.OP_TIMEOUT))
                 .hasSeconds(6);
     }

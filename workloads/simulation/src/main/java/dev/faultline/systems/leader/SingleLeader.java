@@ -52,7 +52,7 @@ public final class SingleLeader extends ReferenceSystem
 
     @Override
     public List<Option> options() {
-        List<Option> options = new ArrayList<>(ProgramOptions.all());
+        List<Option> options = new ArrayList<>(SingleLeaderClusterOptions.all());
         options.add(KeyValueTransactions.option(Isolation.SERIALIZABLE, Isolation.READ_COMMITTED));
         return options;
     }
@@ -64,7 +64,7 @@ public final class SingleLeader extends ReferenceSystem
 
     @Override
     protected Map<String, String> programOptions(Options options) {
-        return ProgramOptions.words(options);
+        return SingleLeaderClusterOptions.words(options);
     }
 
     /** All data is in the log, so the level is the read mode for reads and the replication mode for writes. */

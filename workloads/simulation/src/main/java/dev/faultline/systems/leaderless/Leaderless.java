@@ -57,7 +57,7 @@ public final class Leaderless extends ReferenceSystem
 
     @Override
     public List<Option> options() {
-        List<Option> options = new ArrayList<>(ProgramOptions.all());
+        List<Option> options = new ArrayList<>(LeaderlessClusterOptions.all());
         options.add(KeyValueTransactions.option(Isolation.SERIALIZABLE, Isolation.READ_COMMITTED));
         return options;
     }
@@ -69,7 +69,7 @@ public final class Leaderless extends ReferenceSystem
 
     @Override
     protected Map<String, String> programOptions(Options options) {
-        return ProgramOptions.words(options);
+        return LeaderlessClusterOptions.words(options);
     }
 
     @Override
@@ -86,12 +86,12 @@ public final class Leaderless extends ReferenceSystem
 
     @Override
     public Options ofClient(Options options, int turn) {
-        return ClientLevel.ofClient(options, turn);
+        return ClientConsistencyLevel.ofClient(options, turn);
     }
 
     @Override
     public Optional<String> level(String workload, Options options, boolean reads) {
-        return ClientLevel.of(workload, options, reads);
+        return ClientConsistencyLevel.of(workload, options, reads);
     }
 
     /** A majority. For data in replicas, as many nodes as it takes to include enough replicas of every key. */

@@ -39,7 +39,7 @@ enum StorageMechanism {
         int copies = Math.toIntExact(options.number("copies"));
         int required = Stream.of("read", "write")
                 .map(options::get)
-                .mapToInt(level -> level.equals(ClientLevel.MIXED) ? 1 : owners(level, copies))
+                .mapToInt(level -> level.equals(ClientConsistencyLevel.MIXED) ? 1 : owners(level, copies))
                 .sum();
         return required > copies
                 && options.get("quorum").equals("strict")
@@ -50,7 +50,7 @@ enum StorageMechanism {
     private static int owners(String level, int copies) {
         return switch (level) {
             case "one" -> 1;
-            case "all", ClientLevel.MIXED -> copies;
+            case "all", ClientConsistencyLevel.MIXED -> copies;
             default -> copies / 2 + 1;
         };
     }

@@ -51,6 +51,6 @@ public interface ReferenceHost extends ProgramHost {
 
     /** Returns the host of a simulated or real node. */
     static ReferenceHost of(Node node) {
-        return node.shell() instanceof ReferenceHost simulated ? simulated : new ProcessHost(node);
+        return node.shell() instanceof ReferenceHost simulated ? simulated : new JvmProcessHost(node);
     }
 }

@@ -168,7 +168,7 @@ public abstract class ReferenceSystem extends ReferenceClients {
     public void addMember(Node newcomer, Node via, Options options) {
         if (process(newcomer).isEmpty()) {
             SortedMap<Integer, String> peers = new TreeMap<>(Map.of(number(via), address(via)));
-            if (this instanceof HasLeader && ReferenceHost.of(newcomer) instanceof ProcessHost) {
+            if (this instanceof HasLeader && ReferenceHost.of(newcomer) instanceof JvmProcessHost) {
                 // A process can answer the leader only if it knows its address. The simulator delivers by node number.
                 peers.putAll(addresses.getOrDefault(via, Collections.emptySortedMap()));
                 peers.remove(number(newcomer));

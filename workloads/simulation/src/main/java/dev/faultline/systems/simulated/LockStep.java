@@ -1,12 +1,12 @@
 package dev.faultline.systems.simulated;
 
 import dev.faultline.clients.internal.ExecutableLookup;
-import dev.faultline.clients.internal.OperationLine;
+import dev.faultline.clients.internal.OperationJsonCodec;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.ReadGuarantee;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.internal.ShellWords;
+import dev.faultline.harness.internal.CommandSplitter;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Option;
@@ -61,7 +61,7 @@ public final class LockStep extends SimulatedSystem
 
     /** The words of the command, split at spaces outside quotes. No shell runs it. */
     private static List<String> command(Options options) {
-        List<String> words = new ArrayList<>(ShellWords.split(COMMAND, options.get(COMMAND)));
+        List<String> words = new ArrayList<>(CommandSplitter.split(COMMAND, options.get(COMMAND)));
         if (words.isEmpty()) {
             throw new IllegalArgumentException(
                     COMMAND + ": must name the program of the nodes, as in --option command=./node");
@@ -100,10 +100,10 @@ public final class LockStep extends SimulatedSystem
         return new ClientProcess() {
             @Override
             public Completion invoke(Invocation invocation) throws Exception {
-                byte[] request = OperationLine.of(invocation).getBytes(StandardCharsets.UTF_8);
+                byte[] request = OperationJsonCodec.of(invocation).getBytes(StandardCharsets.UTF_8);
                 byte[] answer = call(node, request, timeout, LockStepProgram::redirect);
                 try {
-                    return OperationLine.completion(invocation, new String(answer, StandardCharsets.UTF_8));
+                    return OperationJsonCodec.completion(invocation, new String(answer, StandardCharsets.UTF_8));
                 } catch (IOException e) {
                     return Completion.info(invocation.value(), UNREAD_REPLY + "protocol: " + e.getMessage());
                 }

@@ -55,7 +55,7 @@ class LeaderlessTest {
                 .isEqualTo("no option \"?\" ("
                         + String.join(
                                 ", ",
-                                ProgramOptions.all().stream()
+                                LeaderlessClusterOptions.all().stream()
                                         .map(Option::name)
                                         .sorted()
                                         .toList())

@@ -17,7 +17,7 @@ class NodeJarTest {
 
     @Test
     void a_node_begins_with_the_jar_alone() throws IOException, InterruptedException {
-        Path jar = Files.write(folder.resolve("node.jar"), NodeJar.bytes());
+        Path jar = Files.write(folder.resolve("node.jar"), NodeJarBuilder.bytes());
         Process node = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-jar",

@@ -3,7 +3,7 @@ package dev.faultline.cli.internal.selftest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Terminal;
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
@@ -91,7 +91,7 @@ class ShardedClusterIT {
     }
 
     private List<Outcome> sweep(TrialLine line, int runs, SweepExecutor.Kept kept) throws InterruptedException {
-        Logging.quiet();
+        FileLoggingSetup.quiet();
         Clock clock = Clock.system();
         var place = Sweep.onThisMachine(
                 new SimulationProvider(), clock, Runtime.getRuntime().availableProcessors());

@@ -24,7 +24,7 @@ final class ClientProgram implements AutoCloseable {
     private final Process process;
     private final OutputStream in;
     private final ResponseReader answers;
-    private final ErrorLog errors;
+    private final StderrLog errors;
     private volatile boolean sent;
     private volatile boolean answered;
 
@@ -32,7 +32,7 @@ final class ClientProgram implements AutoCloseable {
         this.process = process;
         this.in = process.getOutputStream();
         this.answers = new ResponseReader(process.getInputStream());
-        this.errors = new ErrorLog(process.getErrorStream(), log);
+        this.errors = new StderrLog(process.getErrorStream(), log);
     }
 
     static ClientProgram start(ProcessBuilder builder, Path log) throws IOException {

@@ -24,8 +24,8 @@ public final class Command implements TakesOperations {
     private final Function<Node, List<String>> arguments;
     private final Path folder;
     private final Map<String, String> environment;
-    private final SlowStarts starts = new SlowStarts();
-    private final ValueKinds kinds = new ValueKinds();
+    private final SlowStartHandler starts = new SlowStartHandler();
+    private final SentValueTypes kinds = new SentValueTypes();
     private final ReusablePrograms kept = new ReusablePrograms();
     private boolean restarts = true;
 

@@ -1,6 +1,6 @@
 package dev.faultline.clients.command;
 
-import dev.faultline.clients.internal.OperationLine;
+import dev.faultline.clients.internal.OperationJsonCodec;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.operation.Completion;
@@ -13,7 +13,7 @@ import java.time.Duration;
  * program may still have sent the request. Only an operation that was never sent to the program fails definitely.
  */
 final class CommandClient implements ClientProcess {
-    private final ValueKinds kinds;
+    private final SentValueTypes kinds;
     private final Programs programs;
     private final Duration timeout;
     private ClientProgram program;
@@ -40,13 +40,13 @@ final class CommandClient implements ClientProcess {
     }
 
     CommandClient(Programs programs, Duration timeout) throws IOException {
-        this(programs, timeout, new ValueKinds());
+        this(programs, timeout, new SentValueTypes());
     }
 
     /**
      * @param kinds the types of the values that all clients of the system were given
      */
-    CommandClient(Programs programs, Duration timeout, ValueKinds kinds) throws IOException {
+    CommandClient(Programs programs, Duration timeout, SentValueTypes kinds) throws IOException {
         this.kinds = kinds;
         this.programs = programs;
         this.timeout = timeout;
@@ -55,7 +55,7 @@ final class CommandClient implements ClientProcess {
 
     @Override
     public Completion invoke(Invocation invocation) throws Exception {
-        String line = OperationLine.of(invocation);
+        String line = OperationJsonCodec.of(invocation);
         if (!program.isListening()) {
             again();
         }
@@ -66,7 +66,7 @@ final class CommandClient implements ClientProcess {
         if (first) {
             programs.cameUp();
         }
-        Completion completion = kinds.understood(invocation.value(), OperationLine.completion(invocation, answer));
+        Completion completion = kinds.understood(invocation.value(), OperationJsonCodec.completion(invocation, answer));
         // The next client may be opened before this one is closed, so the program is passed on now.
         passedOn = completion.outcome() == Completion.Outcome.INFO && programs.passOn(program);
         return completion;

@@ -22,7 +22,7 @@ public record Demarcation(@Nullable String isReplica, int cancelSeconds) {
 
     void begin(Connection connection) throws SQLException {
         if (isReplica != null
-                && Statements.select(connection, isReplica, row -> row.getBoolean(1))
+                && StatementRunner.select(connection, isReplica, row -> row.getBoolean(1))
                         .contains(true)) {
             throw new SQLException("only the primary is asked, and this is a replica", READ_ONLY);
         }

@@ -113,7 +113,7 @@ public final class JdbcClients implements Registers.Offered, Sets.Offered, Trans
         Connection connection = DriverManager.getConnection(server, properties);
         try {
             TransactedConnection.limit(connection, SCHEMA_TIMEOUT);
-            Tables.makeUnlessThere(connection, TableLayout.of(options));
+            TableDefinitions.makeUnlessThere(connection, TableLayout.of(options));
         } catch (SQLException | RuntimeException e) {
             abandon(connection, e);
             throw e;

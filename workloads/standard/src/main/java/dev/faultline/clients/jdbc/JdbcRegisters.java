@@ -7,32 +7,32 @@ import org.jspecify.annotations.Nullable;
 
 /** Registers as rows of a table, each call a transaction of its own. */
 record JdbcRegisters(TransactedConnection connection) implements Registers {
-    private static final String READ = "SELECT val FROM " + Tables.REGISTERS + " WHERE name = ?";
-    private static final String CHANGE = "UPDATE " + Tables.REGISTERS + " SET val = ? WHERE name = ?";
+    private static final String READ = "SELECT val FROM " + TableDefinitions.REGISTERS + " WHERE name = ?";
+    private static final String CHANGE = "UPDATE " + TableDefinitions.REGISTERS + " SET val = ? WHERE name = ?";
     private static final String COMPARE_AND_SET = CHANGE + " AND val = ?";
-    private static final String DELETE = "DELETE FROM " + Tables.REGISTERS + " WHERE name = ?";
-    private static final String MAKE = "INSERT INTO " + Tables.REGISTERS + " (name, val) VALUES (?, ?)";
+    private static final String DELETE = "DELETE FROM " + TableDefinitions.REGISTERS + " WHERE name = ?";
+    private static final String MAKE = "INSERT INTO " + TableDefinitions.REGISTERS + " (name, val) VALUES (?, ?)";
 
     @Override
     public @Nullable Long read(String key) throws Exception {
-        List<Long> found = connection.transact(c -> Statements.select(c, READ, row -> row.getLong(1), key));
+        List<Long> found = connection.transact(c -> StatementRunner.select(c, READ, row -> row.getLong(1), key));
         return UnreadableData.singleRow(found, key).orElse(null);
     }
 
     @Override
     public void write(String key, long value) throws Exception {
-        connection.transact(
-                c -> Statements.execute(c, CHANGE, value, key) > 0 || Statements.execute(c, MAKE, key, value) > 0);
+        connection.transact(c ->
+                StatementRunner.execute(c, CHANGE, value, key) > 0 || StatementRunner.execute(c, MAKE, key, value) > 0);
     }
 
     @Override
     public void delete(String key) throws Exception {
-        connection.transact(c -> Statements.execute(c, DELETE, key));
+        connection.transact(c -> StatementRunner.execute(c, DELETE, key));
     }
 
     @Override
     public boolean compareAndSet(String key, long expected, long value) throws Exception {
-        return connection.transact(c -> Statements.execute(c, COMPARE_AND_SET, value, key, expected) > 0);
+        return connection.transact(c -> StatementRunner.execute(c, COMPARE_AND_SET, value, key, expected) > 0);
     }
 
     @Override

@@ -36,7 +36,7 @@ record JdbcTransactions(TransactedConnection connection, TableLayout layout, Opt
         public Map<Long, Long> read(Collection<Long> rows) throws SQLException, UnreadableData {
             Map<String, Map<Long, Long>> keysByQuery = new LinkedHashMap<>();
             for (long row : rows) {
-                Cell cell = layout.cell(Tables.ROWS, Tables.VALUE, row);
+                Cell cell = layout.cell(TableDefinitions.ROWS, TableDefinitions.VALUE, row);
                 keysByQuery
                         .computeIfAbsent(
                                 "SELECT id, " + cell.column() + " FROM " + cell.table(), any -> new TreeMap<>())
@@ -46,7 +46,7 @@ record JdbcTransactions(TransactedConnection connection, TableLayout layout, Opt
             for (var query : keysByQuery.entrySet()) {
                 Map<Long, Long> keys = query.getValue();
                 String marks = String.join(", ", Collections.nCopies(keys.size(), "?"));
-                List<Map<Long, Long>> found = Statements.select(
+                List<Map<Long, Long>> found = StatementRunner.select(
                         connection,
                         query.getKey() + " WHERE id IN (" + marks + ")",
                         row -> row.getObject(2) == null
@@ -67,14 +67,15 @@ record JdbcTransactions(TransactedConnection connection, TableLayout layout, Opt
 
         @Override
         public void write(long row, long value) throws SQLException {
-            store(layout.cell(Tables.ROWS, Tables.VALUE, row), "BIGINT", value, "?", value);
+            store(layout.cell(TableDefinitions.ROWS, TableDefinitions.VALUE, row), "BIGINT", value, "?", value);
         }
 
         @Override
         public List<Long> list(long list) throws SQLException {
-            Cell cell = layout.cell(Tables.LISTS, Tables.LIST, list);
+            Cell cell = layout.cell(TableDefinitions.LISTS, TableDefinitions.LIST, list);
             String sql = "SELECT " + cell.column() + " FROM " + cell.table() + " WHERE id = ?";
-            return Statements.select(connection, sql, row -> Objects.toString(row.getString(1), ""), cell.id()).stream()
+            return StatementRunner.select(connection, sql, row -> Objects.toString(row.getString(1), ""), cell.id())
+                    .stream()
                     .flatMap(elements -> Stream.of(elements.split(BETWEEN)))
                     .filter(element -> !element.isEmpty())
                     .map(Long::valueOf)
@@ -84,7 +85,7 @@ record JdbcTransactions(TransactedConnection connection, TableLayout layout, Opt
         /** A column is NULL if its row was created for the key of another column. */
         @Override
         public void append(long list, long element) throws SQLException {
-            Cell cell = layout.cell(Tables.LISTS, Tables.LIST, list);
+            Cell cell = layout.cell(TableDefinitions.LISTS, TableDefinitions.LIST, list);
             String column = upsert.isPresent() ? cell.table() + "." + cell.column() : cell.column();
             String old = layout.columns() == 1 ? column : "COALESCE(" + column + ", '')";
             store(cell, "VARCHAR(20)", Long.toString(element), "{fn CONCAT(" + old + ", ?)}", BETWEEN + element);
@@ -97,26 +98,26 @@ record JdbcTransactions(TransactedConnection connection, TableLayout layout, Opt
 
         @Override
         public List<Row> rowsByValue(long from, long to) throws SQLException {
-            return rowsBetween(Tables.VALUE, from, to);
+            return rowsBetween(TableDefinitions.VALUE, from, to);
         }
 
         /** The workloads that query have no options for the layout, so all rows are in one table. */
         private List<Row> rowsBetween(String column, long from, long to) throws SQLException {
-            String sql = "SELECT id, " + Tables.VALUE + " FROM " + Tables.ROWS + " WHERE " + column + " >= ? AND "
-                    + column + " < ?";
-            return Statements.select(connection, sql, row -> new Row(row.getLong(1), row.getLong(2)), from, to);
+            String sql = "SELECT id, " + TableDefinitions.VALUE + " FROM " + TableDefinitions.ROWS + " WHERE " + column
+                    + " >= ? AND " + column + " < ?";
+            return StatementRunner.select(connection, sql, row -> new Row(row.getLong(1), row.getLong(2)), from, to);
         }
 
         /** Inserts {@code first}, or sets an existing row to the expression {@code updated} with its parameter. */
         private void store(Cell cell, String type, Object first, String updated, Object parameter) throws SQLException {
             if (upsert.isPresent()) {
-                Statements.execute(connection, upsert.get().sql(cell, updated, type), first, cell.id(), parameter);
+                StatementRunner.execute(connection, upsert.get().sql(cell, updated, type), first, cell.id(), parameter);
                 return;
             }
             String update = "UPDATE " + cell.table() + " SET " + cell.column() + " = " + updated + " WHERE id = ?";
-            if (Statements.execute(connection, update, parameter, cell.id()) == 0) {
+            if (StatementRunner.execute(connection, update, parameter, cell.id()) == 0) {
                 String insert = "INSERT INTO " + cell.table() + " (" + cell.column() + ", id) VALUES (?, ?)";
-                Statements.execute(connection, insert, first, cell.id());
+                StatementRunner.execute(connection, insert, first, cell.id());
             }
         }
     }

@@ -87,7 +87,7 @@ public final class TransactedConnection implements AutoCloseable {
         T result;
         try {
             if (setLevel != null) {
-                Statements.execute(connection, setLevel);
+                StatementRunner.execute(connection, setLevel);
             }
             demarcation.begin(connection);
             result = work.on(connection);
@@ -117,7 +117,7 @@ public final class TransactedConnection implements AutoCloseable {
     /** A server without Galera may have no such variable. */
     private boolean mayHaveLostGroup(SQLException aborted) {
         try {
-            return Statements.select(connection, "SHOW STATUS LIKE 'wsrep_ready'", row -> row.getString(2))
+            return StatementRunner.select(connection, "SHOW STATUS LIKE 'wsrep_ready'", row -> row.getString(2))
                     .contains("OFF");
         } catch (SQLException e) {
             aborted.addSuppressed(e);

@@ -37,7 +37,7 @@ public final class Access implements Workload<Permissions> {
     private static final String UNCHECKED_READ = "stale-read";
 
     /** The final reads cover the first keys and the keys that have replaced them, up to this number. */
-    private static final int FINAL_KEYS = 4 * AccessTraffic.KEYS;
+    private static final int FINAL_KEYS = 4 * AccessGenerator.KEYS;
 
     private static final String SCOPE_MEANING = "cluster: one node gets each change, and all nodes must follow it";
     private static final Option SCOPE = Option.oneOf(
@@ -107,7 +107,7 @@ public final class Access implements Workload<Permissions> {
 
     @Override
     public void warmUp(Permissions permissions) throws Exception {
-        permissions.setUpNode(AccessTraffic.KEYS);
+        permissions.setUpNode(AccessGenerator.KEYS);
         permissions.read(0);
     }
 
@@ -124,7 +124,7 @@ public final class Access implements Workload<Permissions> {
     @Override
     public Generator operations(Shape shape, Options options) {
         Duration interval = Duration.ofMillis(options.number(INTERVAL.name()));
-        return AccessTraffic.of(shape.nodes(), isPerNode(options), interval, read(options));
+        return AccessGenerator.of(shape.nodes(), isPerNode(options), interval, read(options));
     }
 
     /** The user reads through every node once more, which shows what the last restarts did to the permissions. */

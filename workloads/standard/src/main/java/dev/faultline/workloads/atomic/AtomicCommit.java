@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * none, as its client was told, and none may still be in doubt.
  */
 @NeedsClient(AtomicCommits.Offered.class)
-public final class AtomicCommit extends KeyedChanges<AtomicCommits> {
+public final class AtomicCommit extends MultiKeyWorkload<AtomicCommits> {
 
     public AtomicCommit() {
         super("commit", "in-doubt", "committed");

@@ -21,10 +21,10 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.KeyDistribution;
-import dev.faultline.workloads.internal.LostWrites;
+import dev.faultline.workloads.internal.LostWriteFinder;
 import dev.faultline.workloads.internal.QuiescenceWait;
 import dev.faultline.workloads.internal.RowCodec;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NeedsClient(Transactions.Offered.class)
 public final class Index implements Workload<Transactions>, ExpectsFinalState {
-    private static final LostWrites LOST = new LostWrites(Index::writes, Index::table);
+    private static final LostWriteFinder LOST = new LostWriteFinder(Index::writes, Index::table);
     private static final Keyword INDEX = Keyword.of("index");
     private static final Keyword TABLE = Keyword.of("table");
     private static final String COMPARE = "compare";
@@ -50,7 +50,7 @@ public final class Index implements Workload<Transactions>, ExpectsFinalState {
     private static final List<Long> ALL_VALUES = List.of(0L, (long) VALUES);
 
     /** There are few of them, because every comparison scans the table. The final comparison reads them all. */
-    private static final UntouchedKeys UNTOUCHED = new UntouchedKeys(
+    private static final WriteOnceKeys UNTOUCHED = new WriteOnceKeys(
             operation -> operation.function().equals("write"),
             key -> new Operation("write", List.of(key, key % VALUES)),
             8);
@@ -61,7 +61,7 @@ public final class Index implements Workload<Transactions>, ExpectsFinalState {
                 Option.number("keys", "the number of rows", 100, 1),
                 KeyDistribution.OPTION,
                 QuiescenceWait.option("an index that may lag; with 0, the index must always agree with the table", 0),
-                LostWrites.FINAL_READS);
+                LostWriteFinder.FINAL_READS);
     }
 
     @Override
@@ -192,11 +192,13 @@ public final class Index implements Workload<Transactions>, ExpectsFinalState {
         return LOST.after(new IndexChecker(QuiescenceWait.seconds(options)), options);
     }
 
-    private static List<LostWrites.Write> writes(dev.faultline.checkers.history.Operation call) {
+    private static List<LostWriteFinder.Write> writes(dev.faultline.checkers.history.Operation call) {
         if (call.function().equals("write") && call.argument() instanceof List<?> row) {
-            return List.of(new LostWrites.Write(call, part(row, 0), part(row, 1)));
+            return List.of(new LostWriteFinder.Write(call, part(row, 0), part(row, 1)));
         }
-        return call.argument() instanceof Long deleted ? List.of(new LostWrites.Write(call, deleted, null)) : List.of();
+        return call.argument() instanceof Long deleted
+                ? List.of(new LostWriteFinder.Write(call, deleted, null))
+                : List.of();
     }
 
     /** A comparison of all values returns the whole table. A client program names its fields with strings. */

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /** Sagas of two or three steps. In one of four, the last step fails. Each must end wholly done or wholly undone. */
 @NeedsClient(Sagas.Offered.class)
-public final class Saga extends KeyedChanges<Sagas> {
+public final class Saga extends MultiKeyWorkload<Sagas> {
     private static final Keyword REFUSE = Keyword.of("refuse");
 
     public Saga() {

@@ -8,11 +8,11 @@ import static dev.faultline.harness.generator.Generators.then;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Keyword;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.txn.BankChecker;
-import dev.faultline.checkers.txn.internal.TransferSubsets.Move;
+import dev.faultline.checkers.txn.internal.TransferSubsetSum.Move;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -35,7 +35,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.KeyDistribution;
-import dev.faultline.workloads.internal.LostWrites;
+import dev.faultline.workloads.internal.LostWriteFinder;
 import dev.faultline.workloads.internal.QuiescenceWait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -165,7 +165,7 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
         return finalBalances(options).equals(AUTO)
                         && !readsAreFresh(options)
                         && ReleaseBehavior.of(options).repeatsFinalReads()
-                ? Optional.of(Ledger.opening(Math.toIntExact(options.number("accounts")), balance(options)))
+                ? Optional.of(ExpectedBalances.opening(Math.toIntExact(options.number("accounts")), balance(options)))
                 : Optional.empty();
     }
 
@@ -326,13 +326,12 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
     public Checker checker(Options options) {
         BankChecker bank = new BankChecker(options.number("accounts"), balance(options)).sagas(checksSagas(options));
         if (finalBalances(options).equals(AUTO) && !readsAreFresh(options)) {
-            return new ExtendedChecker(
-                    bank, (history, found) -> mayBeStale(bank, history), history -> Optional.empty());
+            return new ChainedChecker(bank, (history, found) -> mayBeStale(bank, history), history -> Optional.empty());
         }
         Checker base = finalBalances(options).equals(AUTO)
                 ? bank.finalBalancesWherePossible(true)
                 : bank.finalBalances(finalBalances(options).equals("yes"));
-        return new ExtendedChecker(base, RefusedTransfers::check, history -> Optional.empty());
+        return new ChainedChecker(base, AllTransfersRefusedCheck::check, history -> Optional.empty());
     }
 
     /** A mismatch proves nothing unless the reads had time to catch up. */
@@ -341,9 +340,10 @@ public final class Bank implements Workload<Accounts>, ChecksRestores, ExpectsFi
         if (found.verdict() instanceof Unknown unknown
                 && unknown.kind() == Unknown.Kind.MAY_BE_STALE
                 && !ExpectsFinalState.readAgain(history)) {
-            found = LostWrites.unchecked(found, "final balances that do not match the transfers are stale or wrong");
+            found = LostWriteFinder.unchecked(
+                    found, "final balances that do not match the transfers are stale or wrong");
         }
-        return found.verdict() instanceof Valid ? RefusedTransfers.check(history, found) : found;
+        return found.verdict() instanceof Valid ? AllTransfersRefusedCheck.check(history, found) : found;
     }
 
     @Override

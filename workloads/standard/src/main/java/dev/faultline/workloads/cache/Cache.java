@@ -21,7 +21,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.FirstNumbers;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class Cache implements Workload<Caches>, ExpectsFinalState {
                         READS_PER_WRITE,
                         repeat(turn -> on("read", first + turn.dice().below(keys), null))),
                 weighted(1, repeat(turn -> on("write", first + turn.dice().below(keys), first + turn.ordinal()))));
-        return UntouchedKeys.REGISTERS.addTo(load, options);
+        return WriteOnceKeys.REGISTERS.addTo(load, options);
     }
 
     /** Every client reads every key. A value that is still stale at this point stays stale. */
@@ -99,7 +99,7 @@ public final class Cache implements Workload<Caches>, ExpectsFinalState {
 
     @Override
     public Optional<Expectation> expectation(Options options) {
-        return UntouchedKeys.readWith(UntouchedKeys::readRegister, Optional.empty(), options);
+        return WriteOnceKeys.readWith(WriteOnceKeys::readRegister, Optional.empty(), options);
     }
 
     @Override

@@ -8,7 +8,7 @@ import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
 
 import dev.faultline.checkers.collections.CounterBoundsChecker;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Counters;
@@ -179,7 +179,7 @@ public final class Counter implements Workload<Counters> {
     @Override
     public Checker checker(Options options) {
         boolean bounds = withinBounds(options);
-        return ExtendedChecker.needing(
+        return ChainedChecker.needing(
                 bounds
                         ? new CounterBoundsChecker()
                         : Linearizability.of(new dev.faultline.checkers.model.Counter())

@@ -73,12 +73,13 @@ public final class SharedFiles implements Workload<Directories> {
     @Override
     public Generator operations(Shape shape, Options options) {
         boolean deletes = "yes".equals(options.all().get(DELETES.name()));
-        return new FileTraffic(FileTraffic.directories(shape), deletes, List.of(), 0);
+        return new FileOperationGenerator(FileOperationGenerator.directories(shape), deletes, List.of(), 0);
     }
 
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        return FinalDirectoryReads.of(FileTraffic.directories(shape), Math.min(shape.nodes(), shape.clients()));
+        return FinalDirectoryReads.of(
+                FileOperationGenerator.directories(shape), Math.min(shape.nodes(), shape.clients()));
     }
 
     @Override

@@ -5,7 +5,7 @@ import static dev.faultline.harness.generator.Generators.eachThread;
 import static dev.faultline.harness.generator.Generators.once;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.lock.MutualExclusion;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Locks;
@@ -137,7 +137,7 @@ public final class Lock implements Workload<LockClient> {
     @Override
     public Checker checker(Options options) {
         Duration lease = lease(options);
-        return new ExtendedChecker(
+        return new ChainedChecker(
                 new MutualExclusion(lease.toMillis()), (history, found) -> found, history -> lack(history, lease));
     }
 

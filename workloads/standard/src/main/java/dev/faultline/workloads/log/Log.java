@@ -27,7 +27,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Dice;
-import dev.faultline.workloads.internal.UniqueWrites;
+import dev.faultline.workloads.internal.UniqueWriteTracker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -144,8 +144,8 @@ public final class Log implements Workload<MessageLogs>, ExpectsFinalState {
         return new Operation(
                 "txn",
                 IntStream.rangeClosed(0, dice.below(MESSAGES_MAX))
-                        .mapToObj(
-                                i -> List.of(LogCalls.SEND, dice.oneOf(keys(shape)), turn.ordinal() * MESSAGES_MAX + i))
+                        .mapToObj(i -> List.of(
+                                LogOperationAdapter.SEND, dice.oneOf(keys(shape)), turn.ordinal() * MESSAGES_MAX + i))
                         .toList());
     }
 
@@ -200,11 +200,11 @@ public final class Log implements Workload<MessageLogs>, ExpectsFinalState {
 
     @Override
     public Optional<Expectation> expectation(Options options) {
-        return UniqueWrites.expectation(new Messages(), options);
+        return UniqueWriteTracker.expectation(new Messages(), options);
     }
 
     /** The value of a message is unique among all logs, and comes last in a send and in an entry of a log. */
-    private static final class Messages implements UniqueWrites.Items {
+    private static final class Messages implements UniqueWriteTracker.Items {
         @Override
         public List<?> written(Invocation invocation) {
             return switch (invocation.function()) {
@@ -236,7 +236,7 @@ public final class Log implements Workload<MessageLogs>, ExpectsFinalState {
 
     @Override
     public Completion apply(MessageLogs logs, Invocation invocation) throws Exception {
-        return LogCalls.perform(logs, invocation.function(), invocation.value());
+        return LogOperationAdapter.perform(logs, invocation.function(), invocation.value());
     }
 
     @Override
@@ -256,7 +256,7 @@ public final class Log implements Workload<MessageLogs>, ExpectsFinalState {
 
     @Override
     public Set<String> answers() {
-        return Set.of(LogCalls.ABORTED);
+        return Set.of(LogOperationAdapter.ABORTED);
     }
 
     @Override

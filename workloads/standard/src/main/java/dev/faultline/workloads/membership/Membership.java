@@ -98,7 +98,7 @@ public final class Membership implements Workload<Memberships>, ExpectsFinalStat
         int group = group(shape.nodes()) - 1;
         return roles(
                 role(onRegisters(shape), Register.withUntouchedKeys(group, shape.nodes(), options)),
-                role(1, delay(interval, MembershipGenerator.of(shape.nodes()))),
+                role(1, delay(interval, MemberChangeGenerator.of(shape.nodes()))),
                 others(delay(interval, repeat(MEMBERS))));
     }
 

@@ -10,7 +10,7 @@ import static dev.faultline.harness.generator.Role.role;
 
 import dev.faultline.checkers.collections.ViewsChecker;
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.Memberships;
 import dev.faultline.harness.client.NeedsClient;
@@ -94,7 +94,7 @@ public final class Views implements Workload<Memberships> {
         Generator queries = repeat(MEMBERS);
         Duration interval = Duration.ofMillis(options.number("change-interval"));
         // A removal of unknown outcome may happen later, so only spared nodes are certain to be members at the end.
-        Generator drawn = delay(interval, MembershipGenerator.sparing(SPARED, shape.nodes()));
+        Generator drawn = delay(interval, MemberChangeGenerator.sparing(SPARED, shape.nodes()));
         boolean atOnce = shape.nodes() > SPARED && !"drawn".equals(options.all().get(FIRST_CHANGES.name()));
         Generator administrator = atOnce ? then(leavesAndReturns(shape.nodes()), drawn) : drawn;
         return changes(options) ? roles(role(1, administrator), others(queries)) : queries;
@@ -145,7 +145,7 @@ public final class Views implements Workload<Memberships> {
 
     @Override
     public Checker checker(Options options) {
-        return new ExtendedChecker(new ViewsChecker(), (history, found) -> found, Views::lack);
+        return new ChainedChecker(new ViewsChecker(), (history, found) -> found, Views::lack);
     }
 
     /** If every removed member was added again, a system that ignores all changes has the right views in the end. */

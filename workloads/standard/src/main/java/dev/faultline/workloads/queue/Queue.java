@@ -8,7 +8,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.untilOk;
 
 import dev.faultline.checkers.collections.TotalQueueChecker;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.FifoQueue;
 import dev.faultline.checkers.verdict.Checker;
@@ -26,7 +26,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.ClientsPerKey;
-import dev.faultline.workloads.internal.UniqueWrites;
+import dev.faultline.workloads.internal.UniqueWriteTracker;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -109,7 +109,7 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
     @Override
     public Generator operations(Shape shape, Options options) {
         if (deliversAgain(options)) {
-            return AtLeastOnce.operations();
+            return AtLeastOnceOperations.operations();
         }
         Generator enqueues = repeat(turn -> new Operation("enqueue", turn.ordinal()));
         return concurrentKeys(
@@ -122,9 +122,9 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
     @Override
     public Generator finalOperations(Shape shape, Options options) {
         if (deliversAgain(options)) {
-            return AtLeastOnce.drain(shape);
+            return AtLeastOnceOperations.drain(shape);
         }
-        Generator drain = Drain.of(untilOk(Objects::isNull, limit(DRAIN_MAX, repeat(DEQUEUE))));
+        Generator drain = DrainGenerator.of(untilOk(Objects::isNull, limit(DRAIN_MAX, repeat(DEQUEUE))));
         return concurrentKeys(
                 ClientsPerKey.size(this, shape, options), queues(shape, options), queue -> eachThread(drain));
     }
@@ -137,7 +137,7 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
 
     @Override
     public Optional<Expectation> expectation(Options options) {
-        return deliversAgain(options) ? UniqueWrites.expectation(new Messages(), options) : Optional.empty();
+        return deliversAgain(options) ? UniqueWriteTracker.expectation(new Messages(), options) : Optional.empty();
     }
 
     /** {@link BrokerQueues#isEmpty} already counts the messages that are still on their way. */
@@ -146,10 +146,10 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
         return system instanceof BrokerQueues.Offered ? Optional.of(Duration.ZERO) : Optional.empty();
     }
 
-    private static final class Messages implements UniqueWrites.Items {
+    private static final class Messages implements UniqueWriteTracker.Items {
         @Override
         public List<?> written(Invocation invocation) {
-            return UniqueWrites.argumentOf("enqueue", invocation);
+            return UniqueWriteTracker.argumentOf("enqueue", invocation);
         }
 
         @Override
@@ -161,7 +161,7 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
     @Override
     public Completion apply(Queues queues, Invocation invocation) throws Exception {
         if (queues instanceof BrokerQueues broker) {
-            return AtLeastOnce.apply(broker, invocation);
+            return AtLeastOnceOperations.apply(broker, invocation);
         }
         List<?> keyed = (List<?>) Objects.requireNonNull(invocation.value());
         String queue = (String) keyed.get(0);
@@ -191,14 +191,14 @@ public final class Queue implements Workload<Queues>, ExpectsFinalState {
 
     @Override
     public Set<String> answers() {
-        return Set.of(AtLeastOnce.NO_MESSAGE);
+        return Set.of(AtLeastOnceOperations.NO_MESSAGE);
     }
 
     @Override
     public Checker checker(Options options) {
         return deliversAgain(options)
                 ? new TotalQueueChecker().keepsUntilTold()
-                : ExtendedChecker.needing(
+                : ChainedChecker.needing(
                         Linearizability.of(new FifoQueue()).perKey(),
                         call -> call.function().equals("dequeue")
                                 && call.withoutKey().result() != null,

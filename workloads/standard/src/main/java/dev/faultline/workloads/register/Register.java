@@ -8,7 +8,7 @@ import static dev.faultline.harness.generator.Generators.once;
 import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.reserve;
 
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
@@ -35,7 +35,7 @@ import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.ClientsPerKey;
 import dev.faultline.workloads.internal.FirstNumbers;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -189,7 +189,7 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
 
     /** The load that {@link #finalOperations} and {@link #expectation} belong to, with the parameters of {@link #onKeys}. */
     public static Generator withUntouchedKeys(int group, int writers, Options options) {
-        return UntouchedKeys.REGISTERS.addTo(onKeys(group, writers, FirstNumbers.first(options), options), options);
+        return WriteOnceKeys.REGISTERS.addTo(onKeys(group, writers, FirstNumbers.first(options), options), options);
     }
 
     /**
@@ -210,7 +210,7 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
         Generator all =
                 withCas(options) ? mix(reads, writes, repeat(turn -> compareAndSet(turn, first))) : mix(reads, writes);
         Generator onKey = ReleaseBehavior.of(options).sharesKeysAmongWriters()
-                ? SecondWriter.of(writers, all, reads)
+                ? ExtraWriterOnPrimary.of(writers, all, reads)
                 : reserve(writers, all, reads);
         return concurrentKeys(
                 group, index -> Long.toString(first + index), key -> limit(options.number("ops-per-key"), onKey));
@@ -257,7 +257,7 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
 
     @Override
     public Optional<Expectation> expectation(Options options) {
-        return UntouchedKeys.readWith(UntouchedKeys::readRegister, Optional.empty(), options);
+        return WriteOnceKeys.readWith(WriteOnceKeys::readRegister, Optional.empty(), options);
     }
 
     @Override
@@ -354,8 +354,8 @@ public final class Register implements Workload<Registers>, ExpectsFinalState, R
         return needingValues(linearizability().ignoring(functions)).then(RefusedCasCheck::check);
     }
 
-    private static ExtendedChecker needingValues(Checker checker) {
-        return ExtendedChecker.needing(
+    private static ChainedChecker needingValues(Checker checker) {
+        return ChainedChecker.needing(
                 checker,
                 call -> call.function().equals(CAS)
                         || (call.function().equals("read") && call.withoutKey().result() != null),

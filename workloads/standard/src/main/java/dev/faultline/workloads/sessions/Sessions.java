@@ -7,7 +7,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 import static dev.faultline.harness.generator.Generators.then;
 
 import dev.faultline.checkers.eventual.ConvergenceChecker;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.model.CasRegister;
 import dev.faultline.checkers.session.SessionPromises;
@@ -27,8 +27,8 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.FirstNumbers;
-import dev.faultline.workloads.internal.LostWrites;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.LostWriteFinder;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import dev.faultline.workloads.register.Register;
 import java.time.Duration;
 import java.util.Arrays;
@@ -53,9 +53,9 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
     private static final Option KEYS = Option.number("keys", "the number of registers", 4, 1);
 
     /** Session guarantees let a store choose among the writes of a key, but an untouched key has only one. */
-    private static final LostWrites UNTOUCHED = lostWrites(UntouchedKeys::keyOf);
+    private static final LostWriteFinder UNTOUCHED = lostWrites(WriteOnceKeys::keyOf);
 
-    private static final LostWrites ALL =
+    private static final LostWriteFinder ALL =
             lostWrites(argument -> argument instanceof List<?> pair ? Long.valueOf(String.valueOf(pair.get(0))) : null);
 
     private final Register register = new Register();
@@ -123,7 +123,7 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
         long first = FirstNumbers.first(options);
         Generator reads = repeat(turn -> read(first + turn.dice().below(keys)));
         Generator writes = repeat(turn -> on("write", first + turn.dice().below(keys), first + turn.ordinal()));
-        return UntouchedKeys.REGISTERS.addTo(mix(reads, reads, writes), options);
+        return WriteOnceKeys.REGISTERS.addTo(mix(reads, reads, writes), options);
     }
 
     @Override
@@ -134,12 +134,12 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
     }
 
     /** @param keyOf the key in an argument; null for a key that is left out */
-    private static LostWrites lostWrites(Function<@Nullable Object, @Nullable Long> keyOf) {
-        return new LostWrites(
+    private static LostWriteFinder lostWrites(Function<@Nullable Object, @Nullable Long> keyOf) {
+        return new LostWriteFinder(
                 call -> {
                     Long key = keyOf.apply(call.argument());
                     return key != null && call.function().equals("write") && call.argument() instanceof List<?> pair
-                            ? List.of(new LostWrites.Write(call, key, pair.get(1)))
+                            ? List.of(new LostWriteFinder.Write(call, key, pair.get(1)))
                             : List.of();
                 },
                 (call, written) -> {
@@ -161,8 +161,8 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
     @Override
     public Optional<Expectation> expectation(Options options) {
         return ReleaseBehavior.of(options).writesUntouchedKeys()
-                ? UntouchedKeys.readWith(
-                        UntouchedKeys::readRegister,
+                ? WriteOnceKeys.readWith(
+                        WriteOnceKeys::readRegister,
                         (converges(options) ? ALL : UNTOUCHED).expectation(options),
                         options)
                 : Optional.empty();
@@ -189,8 +189,8 @@ public final class Sessions implements Workload<Registers>, ExpectsFinalState {
         return level.equals(CONVERGENCE)
                 ? new AfterRecoveryChecker(ConvergenceChecker.of(CasRegister.ofNothing())
                         .keyBy(KeyBy.VALUE_TUPLE)
-                        .allowingUnread(key -> UntouchedKeys.keyOf(List.of(key)) != null))
-                : ExtendedChecker.needing(
+                        .allowingUnread(key -> WriteOnceKeys.keyOf(List.of(key)) != null))
+                : ChainedChecker.needing(
                                 SessionPromises.named(
                                                 level,
                                                 dev.faultline.checkers.model.Register.ofNothing(),

@@ -33,7 +33,7 @@ import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.internal.FirstNumbers;
 import dev.faultline.workloads.internal.QuiescenceWait;
-import dev.faultline.workloads.internal.UniqueWrites;
+import dev.faultline.workloads.internal.UniqueWriteTracker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -178,13 +178,13 @@ public final class GrowOnlySet implements Workload<Sets>, ExpectsFinalState, Che
 
     @Override
     public Optional<Expectation> expectation(Options options) {
-        return UniqueWrites.expectation(new Elements(), options);
+        return UniqueWriteTracker.expectation(new Elements(), options);
     }
 
-    private static final class Elements implements UniqueWrites.Items {
+    private static final class Elements implements UniqueWriteTracker.Items {
         @Override
         public List<?> written(Invocation invocation) {
-            return UniqueWrites.argumentOf("add", invocation);
+            return UniqueWriteTracker.argumentOf("add", invocation);
         }
 
         @Override

@@ -26,7 +26,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.UniqueWrites;
+import dev.faultline.workloads.internal.UniqueWriteTracker;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -123,13 +123,13 @@ public final class TasksOnce implements Workload<Tasks>, ExpectsFinalState, Spre
 
     @Override
     public Optional<Expectation> expectation(Options options) {
-        return UniqueWrites.expectation(new Submitted(), options);
+        return UniqueWriteTracker.expectation(new Submitted(), options);
     }
 
-    private static final class Submitted implements UniqueWrites.Items {
+    private static final class Submitted implements UniqueWriteTracker.Items {
         @Override
         public List<?> written(Invocation invocation) {
-            return UniqueWrites.argumentOf("submit", invocation);
+            return UniqueWriteTracker.argumentOf("submit", invocation);
         }
 
         @Override

@@ -34,12 +34,12 @@ public final class LongFork extends RowWorkload {
 
     @Override
     public List<Option> options() {
-        return List.of(WriteNodes.OPTION);
+        return List.of(WriteNodesOption.OPTION);
     }
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        return new Traffic(WriteNodes.of(shape, options), 0, 0);
+        return new Traffic(WriteNodesOption.of(shape, options), 0, 0);
     }
 
     /**
@@ -48,7 +48,7 @@ public final class LongFork extends RowWorkload {
      * @param count how many operations have been generated
      * @param written how many of them were writes
      */
-    private record Traffic(WriteNodes writers, long count, long written) implements Generator {
+    private record Traffic(WriteNodesOption writers, long count, long written) implements Generator {
         @Override
         public Next next(Context context) {
             if (context.free().isEmpty()) {
@@ -96,7 +96,7 @@ public final class LongFork extends RowWorkload {
 
     @Override
     public boolean canBeRouted(Options options) {
-        return WriteNodes.allWrite(options);
+        return WriteNodesOption.allWrite(options);
     }
 
     @Override

@@ -6,7 +6,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 
 import dev.faultline.checkers.collections.MonotonicChecker;
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
@@ -23,7 +23,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.LostWrites;
+import dev.faultline.workloads.internal.LostWriteFinder;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState {
 
     @Override
     public List<Option> options() {
-        return List.of(ACROSS, WriteNodes.OPTION, LostWrites.FINAL_READS);
+        return List.of(ACROSS, WriteNodesOption.OPTION, LostWriteFinder.FINAL_READS);
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState {
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        WriteNodes writers = WriteNodes.of(shape, options);
+        WriteNodesOption writers = WriteNodesOption.of(shape, options);
         return repeat(turn ->
                 Operation.of(writers.mayWrite(turn.thread()) && turn.dice().below(2) == 0 ? INCREMENT : READ));
     }
@@ -85,12 +85,12 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState {
 
     @Override
     public boolean canBeRouted(Options options) {
-        return WriteNodes.allWrite(options);
+        return WriteNodesOption.allWrite(options);
     }
 
     @Override
     public Optional<Expectation> expectation(Options options) {
-        return LostWrites.unlessFresh(new Increments(0), options);
+        return LostWriteFinder.unlessFresh(new Increments(0), options);
     }
 
     private record Increments(long acknowledged) implements Expectation {
@@ -118,7 +118,7 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState {
     public Checker checker(Options options) {
         MonotonicChecker checker = new MonotonicChecker();
         return new MinimumEvidenceChecker(
-                new ExtendedChecker(
+                new ChainedChecker(
                         isAcross(options) ? checker.acrossProcesses() : checker,
                         (history, found) -> count(history, found, options),
                         history -> Optional.empty()),
@@ -154,17 +154,17 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState {
                     found.details());
         }
         var acknowledged = history.ok(INCREMENT);
-        var last = LostWrites.finalReads(history, acknowledged).stream()
+        var last = LostWriteFinder.finalReads(history, acknowledged).stream()
                 .filter(read -> read.result() instanceof Long)
                 .max(Comparator.comparingLong(read -> number(read.result())));
         // Increments are indistinguishable, so the latest ones count as the missing ones.
-        List<LostWrites.Loss> losses = last.stream()
+        List<LostWriteFinder.Loss> losses = last.stream()
                 .flatMap(read -> acknowledged.stream()
                         .sorted(Comparator.comparingInt(increment -> increment.completedRank()))
                         .skip(Math.max(0, number(read.result())))
-                        .map(increment -> new LostWrites.Loss(increment, read)))
+                        .map(increment -> new LostWriteFinder.Loss(increment, read)))
                 .toList();
-        return LostWrites.judge(history, found, losses, options);
+        return LostWriteFinder.judge(history, found, losses, options);
     }
 
     private static long number(@Nullable Object result) {

@@ -20,7 +20,7 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.LostWrites;
+import dev.faultline.workloads.internal.LostWriteFinder;
 import dev.faultline.workloads.internal.RowCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,7 +55,7 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState {
 
     private static final int FINAL_ATTEMPTS = 3;
 
-    private static final LostWrites LOST = new LostWrites(
+    private static final LostWriteFinder LOST = new LostWriteFinder(
             call -> TransactionGenerator.writes(call, INSERT), (read, keys) -> rowsRead(read.result(), keys));
 
     @Override
@@ -68,7 +68,7 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState {
                         Stream.concat(Stream.of(byDefault), RangeChecker.levels().stream())
                                 .distinct()
                                 .toArray(String[]::new)),
-                LostWrites.FINAL_READS);
+                LostWriteFinder.FINAL_READS);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.faultline.workloads.txn;
 import static dev.faultline.harness.generator.Generators.repeat;
 
 import dev.faultline.checkers.history.Keyword;
-import dev.faultline.checkers.internal.ExtendedChecker;
+import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.txn.Isolation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.NeedsClient;
@@ -23,8 +23,8 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.workloads.internal.LostWrites;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.LostWriteFinder;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,7 +64,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
 
     @Override
     public boolean canBeRouted(Options options) {
-        return WriteNodes.allWrite(options);
+        return WriteNodesOption.allWrite(options);
     }
 
     @Override
@@ -95,7 +95,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
         }
         int nodes = system.nodes().preset();
         if (nodes > 1 && system.quorum(nodes) == nodes) { // Without failover, the first node usually stays the primary.
-            variations.put(WriteNodes.OPTION.name(), List.of("0", "1"));
+            variations.put(WriteNodesOption.OPTION.name(), List.of("0", "1"));
         }
         return variations;
     }
@@ -230,17 +230,17 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
         return Set.of("read");
     }
 
-    private LostWrites lostWrites() {
-        return new LostWrites(
+    private LostWriteFinder lostWrites() {
+        return new LostWriteFinder(
                 call -> TransactionGenerator.writes(call, writing), (read, keys) -> rowsRead(read.result()));
     }
 
     @Override
     public Optional<Expectation> expectation(Options options) {
         Optional<Expectation> written = lostWrites().expectation(options);
-        String function = WriteNodes.allWrite(options) ? "txn" : "read";
+        String function = WriteNodesOption.allWrite(options) ? "txn" : "read";
         return overwrites()
-                ? UntouchedKeys.readWith(
+                ? WriteOnceKeys.readWith(
                         key -> new Operation(function, List.of(TransactionGenerator.reading(key))), written, options)
                 : written;
     }
@@ -248,7 +248,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
     @Override
     public final Checker checker(Options options) {
         // Transactions that only ever see their own writes satisfy the weaker levels.
-        return ExtendedChecker.needing(
+        return ChainedChecker.needing(
                 lostWrites().after(checker(level(options)), options),
                 call -> TransactionGenerator.seesOthers(call.result()),
                 "no read returned what another transaction wrote");

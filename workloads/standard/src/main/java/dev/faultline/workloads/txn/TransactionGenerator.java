@@ -12,8 +12,8 @@ import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.workloads.internal.KeyDistribution;
-import dev.faultline.workloads.internal.LostWrites;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.LostWriteFinder;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -36,7 +36,7 @@ final class TransactionGenerator {
     private static final Option PER_KEY = Option.number(
             "txns-per-key", "the number of transactions after which a new key replaces the oldest one", 40, 1);
 
-    static final List<Option> OPTIONS = List.of(KEYS, LENGTH, PER_KEY, WriteNodes.OPTION, KeyDistribution.OPTION);
+    static final List<Option> OPTIONS = List.of(KEYS, LENGTH, PER_KEY, WriteNodesOption.OPTION, KeyDistribution.OPTION);
     static final Map<String, List<String>> VARIATIONS = Map.of(
             KEYS.name(), List.of("3", "5", "10"),
             LENGTH.name(), List.of("2", "4", "4", "8"),
@@ -55,7 +55,7 @@ final class TransactionGenerator {
     private final int keys;
     private final int length;
     private final long perKey;
-    private final WriteNodes writers;
+    private final WriteNodesOption writers;
     private final KeyDistribution distribution;
 
     TransactionGenerator(Keyword writing, Shape shape, Options options) {
@@ -64,7 +64,7 @@ final class TransactionGenerator {
         this.keys = Math.toIntExact(options.number(KEYS.name()));
         this.length = Math.toIntExact(options.number(LENGTH.name()));
         this.perKey = options.number(PER_KEY.name());
-        this.writers = WriteNodes.of(shape, options);
+        this.writers = WriteNodesOption.of(shape, options);
         this.distribution = KeyDistribution.of(options);
     }
 
@@ -91,12 +91,12 @@ final class TransactionGenerator {
         return new Operation(function(writes), steps);
     }
 
-    static UntouchedKeys untouchedKeys(Keyword writing) {
-        return new UntouchedKeys(
+    static WriteOnceKeys untouchedKeys(Keyword writing) {
+        return new WriteOnceKeys(
                 operation -> operation.value() instanceof List<?> steps
                         && steps.stream().anyMatch(step -> writing.equals(((List<?>) step).get(0))),
                 key -> new Operation("txn", List.of(List.of(writing, key, key))),
-                UntouchedKeys.DENSE);
+                WriteOnceKeys.DENSE);
     }
 
     /** With read-only clients, reads get their own function, so that their success cannot hide that no write succeeds. */
@@ -150,11 +150,11 @@ final class TransactionGenerator {
     }
 
     /** The steps {@code [writing key value]} of a transaction. */
-    static List<LostWrites.Write> writes(dev.faultline.checkers.history.Operation transaction, Keyword writing) {
-        List<LostWrites.Write> writes = new ArrayList<>();
+    static List<LostWriteFinder.Write> writes(dev.faultline.checkers.history.Operation transaction, Keyword writing) {
+        List<LostWriteFinder.Write> writes = new ArrayList<>();
         for (Object one : transaction.argument() instanceof List<?> steps ? steps : List.of()) {
             if (one instanceof List<?> step && writing.equals(step.get(0)) && step.get(1) instanceof Long key) {
-                writes.add(new LostWrites.Write(transaction, key, step.get(2)));
+                writes.add(new LostWriteFinder.Write(transaction, key, step.get(2)));
             }
         }
         return writes;

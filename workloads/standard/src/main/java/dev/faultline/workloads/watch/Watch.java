@@ -95,14 +95,14 @@ public final class Watch implements Workload<Watches> {
 
     @Override
     public Generator operations(Shape shape, Options options) {
-        Writers writers = writers(shape, options);
-        Watchers watchers = watchers(shape, options);
+        WriterOperations writers = writers(shape, options);
+        WatcherOperations watchers = watchers(shape, options);
         return repeat(turn -> turn.index() < writing(shape) ? writers.next(turn) : watchers.next(turn));
     }
 
     /** Half of the clients write, and more once there are enough watchers, since each watcher records every event. */
     private static int writing(Shape shape) {
-        int watchersPerNode = Math.max(Watchers.Role.values().length, ENOUGH_WATCHERS / shape.nodes());
+        int watchersPerNode = Math.max(WatcherOperations.Role.values().length, ENOUGH_WATCHERS / shape.nodes());
         return Math.max(shape.clients() / 2, shape.clients() - watchersPerNode * shape.nodes());
     }
 
@@ -114,22 +114,22 @@ public final class Watch implements Workload<Watches> {
         Generator reads = reserve(shape.nodes(), eachThread(read), then());
         Generator polls = delay(INTERVAL, repeat(watchers(shape, options)::catchUp));
         LongFunction<Generator> rest = revision -> {
-            Generator catchUp = untilOk(result -> StreamState.after(result).hasPassed(revision), polls);
+            Generator catchUp = untilOk(result -> WatchStreamState.after(result).hasPassed(revision), polls);
             return phases(
                     reads.timeLimit(CATCH_UP_TIME),
                     reserve(writing(shape), then(), eachThread(catchUp)).timeLimit(CATCH_UP_TIME));
         };
-        return phases(new AfterWrite(writes.timeLimit(CATCH_UP_TIME), rest, false));
+        return phases(new WriteThenContinue(writes.timeLimit(CATCH_UP_TIME), rest, false));
     }
 
-    private static Writers writers(Shape shape, Options options) {
+    private static WriterOperations writers(Shape shape, Options options) {
         double perSecond = shape.rate() * writing(shape) / shape.clients();
         double chance = isOn(options, COMPACTIONS) ? Math.min(0.2, 1 / (perSecond * COMPACTION_SECONDS)) : 0;
-        return new Writers(keys(options), isOn(options, DELETES), chance);
+        return new WriterOperations(keys(options), isOn(options, DELETES), chance);
     }
 
-    private static Watchers watchers(Shape shape, Options options) {
-        return new Watchers(shape, keys(options), isOn(options, PROGRESS), isOn(options, SLOW_WATCHERS));
+    private static WatcherOperations watchers(Shape shape, Options options) {
+        return new WatcherOperations(shape, keys(options), isOn(options, PROGRESS), isOn(options, SLOW_WATCHERS));
     }
 
     private static int keys(Options options) {
@@ -142,7 +142,7 @@ public final class Watch implements Workload<Watches> {
 
     @Override
     public Completion apply(Watches store, Invocation invocation) throws Exception {
-        return Completion.ok(WatchCalls.perform(store, invocation.function(), invocation.value()));
+        return Completion.ok(WatchOperationAdapter.perform(store, invocation.function(), invocation.value()));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.faultline.workloads.watch;
 
 import static dev.faultline.harness.generator.Generators.repeat;
-import static dev.faultline.workloads.watch.WatchCalls.with;
+import static dev.faultline.workloads.watch.WatchOperationAdapter.with;
 
 import dev.faultline.checkers.internal.watch.OneTimeWatchChecker;
 import dev.faultline.checkers.verdict.Checker;
@@ -54,7 +54,7 @@ public final class WatchOnce implements Workload<OneTimeWatches> {
 
     @Override
     public Completion apply(OneTimeWatches keys, Invocation invocation) throws Exception {
-        long key = WatchCalls.number(invocation.value());
+        long key = WatchOperationAdapter.number(invocation.value());
         if (invocation.function().equals("write")) {
             return Completion.ok(state(key, keys.write(key)));
         }

@@ -22,7 +22,7 @@ class ValueKindsTest {
             ["0" 5]                  | ["0" "05"]                 | ["0" "05"]
             """)
     void text_is_a_number_where_nothing_but_numbers_was_given(String given, String answered, String understood) {
-        ValueKinds kinds = new ValueKinds();
+        SentValueTypes kinds = new SentValueTypes();
         kinds.given(Edn.parse(given));
 
         assertThat(kinds.understood(Edn.parse(given), Completion.ok(Edn.parse(answered))))

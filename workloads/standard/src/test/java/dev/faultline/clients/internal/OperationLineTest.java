@@ -54,16 +54,16 @@ class OperationLineTest {
     @MethodSource("operations")
     void values_go_out_as_json_and_come_back_as_a_history_has_them(
             Invocation invocation, String line, String answered, Object value) throws IOException {
-        assertThat(OperationLine.of(invocation)).isEqualTo(json(line));
-        assertThat(OperationLine.completion(invocation, json("{'type':'ok','value':" + answered + "}")))
+        assertThat(OperationJsonCodec.of(invocation)).isEqualTo(json(line));
+        assertThat(OperationJsonCodec.completion(invocation, json("{'type':'ok','value':" + answered + "}")))
                 .isEqualTo(Completion.ok(value));
     }
 
     @Test
     void what_failed_needs_neither_value_nor_reason() throws IOException {
-        assertThat(OperationLine.completion(WRITE, json("{'type':'fail'}")))
+        assertThat(OperationJsonCodec.completion(WRITE, json("{'type':'fail'}")))
                 .isEqualTo(Completion.fail(WRITE.value(), "the client gave no reason"));
-        assertThat(OperationLine.completion(WRITE, json("{'type':'info','f':'write','error':'lost','value':3}")))
+        assertThat(OperationJsonCodec.completion(WRITE, json("{'type':'info','f':'write','error':'lost','value':3}")))
                 .isEqualTo(Completion.info(3L, "lost"));
     }
 
@@ -79,7 +79,7 @@ class OperationLineTest {
                 "{'type':'ok','f':'read','value':5} | the client answered to read, not to write",
             })
     void what_says_something_else_leaves_the_outcome_unknown(String line, String complaint) {
-        assertThatThrownBy(() -> OperationLine.completion(WRITE, json(line)))
+        assertThatThrownBy(() -> OperationJsonCodec.completion(WRITE, json(line)))
                 .isInstanceOf(IOException.class)
                 .hasMessage(json(complaint));
     }

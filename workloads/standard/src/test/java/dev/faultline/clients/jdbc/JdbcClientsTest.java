@@ -129,8 +129,8 @@ class JdbcClientsTest {
             assertThat(transactions.<String>transact(t -> "" + t.list(0) + t.list(1) + t.list(2) + t.list(3)))
                     .isEqualTo("[0, 1][1, 2][2][]");
         }
-        String first = new TableLayout(tables, columns).table(Tables.LISTS, 0);
-        assertThat(Statements.select(keepsItThere, "SELECT id FROM " + first, row -> row.getLong(1)))
+        String first = new TableLayout(tables, columns).table(TableDefinitions.LISTS, 0);
+        assertThat(StatementRunner.select(keepsItThere, "SELECT id FROM " + first, row -> row.getLong(1)))
                 .as("the rows of the first table")
                 .hasSize(tables * columns == 1 ? 4 : tables == 3 ? 1 : 2);
     }
@@ -153,7 +153,7 @@ class JdbcClientsTest {
 
     @Test
     void a_database_without_bigint_and_long_varchar_gets_tables_of_other_types() throws Exception {
-        Tables.makeUnlessThere(
+        TableDefinitions.makeUnlessThere(
                 proxy(Connection.class, (connection, creation, none) -> {
                     Statement h2 = keepsItThere.createStatement();
                     return proxy(Statement.class, (statement, method, arguments) -> {

@@ -74,6 +74,6 @@ class AccessTest {
         assertThat(checker.vacuity(history)).isEmpty();
         assertThat(history.ok("grant"))
                 .as("a key whose change was lost is replaced")
-                .anyMatch(grant -> ((Number) grant.value()).longValue() >= AccessTraffic.KEYS);
+                .anyMatch(grant -> ((Number) grant.value()).longValue() >= AccessGenerator.KEYS);
     }
 }

@@ -38,7 +38,7 @@ import dev.faultline.harness.time.Reply;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.harness.time.VirtualTime;
 import dev.faultline.systems.NoShell;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -268,7 +268,7 @@ final class MemorySystem
     }
 
     private boolean isUnreadable(Object @Nullable [] arguments) {
-        Long key = arguments != null && arguments.length == 1 ? UntouchedKeys.keyOf(Arrays.asList(arguments)) : null;
+        Long key = arguments != null && arguments.length == 1 ? WriteOnceKeys.keyOf(Arrays.asList(arguments)) : null;
         return key != null
                 && ((defect == Defect.CANNOT_READ_A_KEY && key == 1_000_000_001)
                         || (defect == Defect.CANNOT_READ_LATER_KEYS && key > 1_000_000_040));

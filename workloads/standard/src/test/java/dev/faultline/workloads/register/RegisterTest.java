@@ -14,7 +14,7 @@ import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.workloads.Scale;
-import dev.faultline.workloads.internal.UntouchedKeys;
+import dev.faultline.workloads.internal.WriteOnceKeys;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -207,7 +207,7 @@ class RegisterTest {
     void keys_are_used_one_after_the_other() {
         List<String> keys = VirtualRegisters.healthy(1).history().operations().stream()
                 .map(operation -> String.valueOf(keyed(operation).get(0)))
-                .filter(key -> UntouchedKeys.keyOf(List.of(key)) == null)
+                .filter(key -> WriteOnceKeys.keyOf(List.of(key)) == null)
                 .distinct()
                 .collect(Collectors.toList());
         assertThat(keys).hasSizeBetween(6, 10).startsWith("1", "2");
@@ -227,7 +227,7 @@ class RegisterTest {
                         >= VirtualRegisters.SHAPE.timeLimit().toNanos())
                 .extracting(operation -> keyed(operation).get(0).toString())
                 .containsAll(operations.stream()
-                        .filter(operation -> UntouchedKeys.keyOf(operation.argument()) == null)
+                        .filter(operation -> WriteOnceKeys.keyOf(operation.argument()) == null)
                         .map(operation -> keyed(operation).get(0).toString())
                         .distinct()
                         .toList());

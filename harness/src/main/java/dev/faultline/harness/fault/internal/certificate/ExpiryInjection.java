@@ -23,15 +23,15 @@ final class ExpiryInjection implements Injection {
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final Field field;
-    private final List<CertificateHolder> holders;
-    private final Map<CertificateHolder, IssuedCertificate> expiring = new ConcurrentHashMap<>();
+    private final List<CertificateTarget> holders;
+    private final Map<CertificateTarget, IssuedCertificate> expiring = new ConcurrentHashMap<>();
     private final long from;
     private final Duration stoodInPart;
     private long to;
 
     ExpiryInjection(Field field, Collection<String> targets) {
         this.field = field;
-        this.holders = CertificateHolder.of(field, targets);
+        this.holders = CertificateTarget.of(field, targets);
         long began = field.clock().nanos();
         Instant end = field.clock().wall().plus(LIFETIME);
         try {
@@ -39,14 +39,14 @@ final class ExpiryInjection implements Injection {
             Await.until(
                     field.clock(), LIFETIME, POLL, () -> field.clock().wall().isAfter(end));
             field.cluster().each(holders, holder -> holder.requireExpired(expiring(holder), "at the start"));
-            field.cluster().each(holders, CertificateHolder::resetConnections);
+            field.cluster().each(holders, CertificateTarget::resetConnections);
         } catch (RuntimeException e) {
             undo(e);
             throw e;
         }
         this.from = field.clock().nanos();
         // New connections have failed since the expiry, and the restart of a server is felt from the start.
-        boolean restarts = holders.stream().anyMatch(CertificateHolder::needsRestart);
+        boolean restarts = holders.stream().anyMatch(CertificateTarget::needsRestart);
         this.stoodInPart = Duration.ofNanos(Math.max(0, from - began - (restarts ? 0 : LIFETIME.toNanos())));
     }
 
@@ -59,7 +59,7 @@ final class ExpiryInjection implements Injection {
         }
     }
 
-    private IssuedCertificate expiring(CertificateHolder holder) {
+    private IssuedCertificate expiring(CertificateTarget holder) {
         return Objects.requireNonNull(expiring.get(holder));
     }
 
@@ -70,7 +70,7 @@ final class ExpiryInjection implements Injection {
 
     @Override
     public void hurry() {
-        holders.forEach(CertificateHolder::hurry);
+        holders.forEach(CertificateTarget::hurry);
     }
 
     @Override
@@ -89,14 +89,14 @@ final class ExpiryInjection implements Injection {
         });
         new Revival(field)
                 .awaitAnswers(holders.stream()
-                        .filter(CertificateHolder::needsRestart)
+                        .filter(CertificateTarget::needsRestart)
                         .map(holder -> holder.node().name())
                         .toList());
     }
 
     @Override
     public Evidence evidence() {
-        return CertificateHolder.evidence(
+        return CertificateTarget.evidence(
                 holders, from, to, "new handshakes with each node, and its connections before and after a reset");
     }
 }

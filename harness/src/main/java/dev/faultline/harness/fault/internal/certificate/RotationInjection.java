@@ -13,15 +13,15 @@ import java.util.List;
 final class RotationInjection implements Injection {
 
     private final Field field;
-    private final List<CertificateHolder> holders;
+    private final List<CertificateTarget> holders;
     private final long from;
     private long to;
 
     RotationInjection(Field field, Collection<String> targets) {
         this.field = field;
-        this.holders = CertificateHolder.of(field, targets);
+        this.holders = CertificateTarget.of(field, targets);
         this.from = field.clock().nanos();
-        for (CertificateHolder holder : holders) {
+        for (CertificateTarget holder : holders) {
             IssuedCertificate issued = holder.replace(field.clock().wall().plus(CertificateAuthority.VALIDITY));
             holder.requireAccepted(issued, "in a new handshake");
             holder.resetConnections();
@@ -43,7 +43,7 @@ final class RotationInjection implements Injection {
 
     @Override
     public Evidence evidence() {
-        return CertificateHolder.evidence(
+        return CertificateTarget.evidence(
                 holders,
                 from,
                 to,

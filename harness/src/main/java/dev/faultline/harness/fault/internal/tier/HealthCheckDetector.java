@@ -34,12 +34,12 @@ final class HealthCheckDetector {
         Cluster cluster = field.cluster();
         cluster.each(cluster.nodes(), node -> {
             Nftables.add(node, TABLE, RULES.formatted(LostRepliesInjection.WITHOUT_PROBES));
-            new HttpProxy(node).learnHealthChecks(true);
+            new NodeHaProxy(node).learnHealthChecks(true);
         });
         field.clock().pause(WITHOUT_CLIENTS.toNanos());
         cluster.each(cluster.nodes(), node -> {
             Nftables.flush(node, TABLE, "learn");
-            new HttpProxy(node).learnHealthChecks(false);
+            new NodeHaProxy(node).learnHealthChecks(false);
         });
     }
 

@@ -31,8 +31,8 @@ final class HttpInjection implements Injection {
         this.from = field.clock().nanos();
     }
 
-    private HttpProxy proxy(Link link) {
-        return new HttpProxy(
+    private NodeHaProxy proxy(Link link) {
+        return new NodeHaProxy(
                 field.cluster().node(link.from().equals(TargetedRequests.CLIENTS) ? link.to() : link.from()));
     }
 

@@ -88,7 +88,7 @@ final class HttpKind extends TierKind {
     private Fault read(Fields f) {
         TargetedRequests calls = TargetedRequests.read(f, f.word("shape").endsWith(CLIENT), topology);
         for (Link link : calls.links()) {
-            if (!HttpProxy.carries(link, topology)) {
+            if (!NodeHaProxy.carries(link, topology)) {
                 throw f.wrong(
                         "links",
                         "must lead from a group to a group in its calls, but " + topology.nameOf(link.from())
@@ -108,7 +108,7 @@ final class HttpKind extends TierKind {
 
     @Override
     public List<String> restore(Field field) {
-        field.cluster().each(field.cluster().nodes(), node -> new HttpProxy(node).stopAll());
+        field.cluster().each(field.cluster().nodes(), node -> new NodeHaProxy(node).stopAll());
         return List.of();
     }
 }

@@ -87,7 +87,7 @@ final class LostRepliesInjection implements Injection {
     private String match(Link link) {
         if (link.from().equals(TargetedRequests.CLIENTS)) {
             return "ct reply proto-src "
-                    + TierFaults.clientRoute(field, link.to()).listen();
+                    + TierFaultCatalog.clientRoute(field, link.to()).listen();
         }
         return "ct original ip saddr " + field.cluster().node(link.from()).address() + " " + WITHOUT_PROBES;
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
-/** The kind of {@link Scaling}. */
+/** The kind of {@link ScalingFault}. */
 final class ScaleKind extends TierKind {
     static final String NAME = "scale";
 
@@ -27,9 +27,9 @@ final class ScaleKind extends TierKind {
     }
 
     static List<String> replicas(SystemUnderTest system) {
-        List<String> nodes = TierFaults.defaultNodes(system);
+        List<String> nodes = TierFaultCatalog.defaultNodes(system);
         return nodes.stream()
-                .filter(node -> Scaling.replicasOf(node, nodes, system).size() > 1)
+                .filter(node -> ScalingFault.replicasOf(node, nodes, system).size() > 1)
                 .toList();
     }
 
@@ -84,7 +84,7 @@ final class ScaleKind extends TierKind {
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
         List<String> present = replicas.stream().filter(nodes::contains).toList();
         List<String> hit = targets.stream().filter(present::contains).toList();
-        return new Scaling(dice.oneOf(hit.isEmpty() ? present : hit), shape.equals("out"));
+        return new ScalingFault(dice.oneOf(hit.isEmpty() ? present : hit), shape.equals("out"));
     }
 
     @Override
@@ -101,7 +101,7 @@ final class ScaleKind extends TierKind {
                     "must be one replica of a service that has several ("
                             + replicas.stream().map(topology::nameOf).collect(Collectors.joining(", ")) + ")");
         }
-        return new Scaling(targets.first(), out);
+        return new ScalingFault(targets.first(), out);
     }
 
     @Override

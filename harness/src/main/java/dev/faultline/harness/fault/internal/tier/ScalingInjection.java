@@ -18,12 +18,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * An active {@link Scaling}. The engine cannot change the names of a running container, so the nodes' resolvers answer
+ * An active {@link ScalingFault}. The engine cannot change the names of a running container, so the nodes' resolvers answer
  * for the service meanwhile. A replica enters DNS when it is ready, and leaves DNS before it is asked to shut down.
  */
 final class ScalingInjection implements Injection {
     private final Field field;
-    private final Scaling fault;
+    private final ScalingFault fault;
     private final String service;
     private final OptionalInt port;
     private final List<Node> replicas;
@@ -36,13 +36,13 @@ final class ScalingInjection implements Injection {
     private boolean tookEffect;
     private long to;
 
-    ScalingInjection(Field field, Scaling fault) {
+    ScalingInjection(Field field, ScalingFault fault) {
         Cluster cluster = field.cluster();
         this.field = field;
         this.fault = fault;
         this.service = NodeDnsResolver.namesOf(field.system(), fault.node()).get(0);
-        this.port = TierFaults.clientPort(field, fault.node());
-        this.replicas = Scaling.replicasOf(fault.node(), cluster.names(), field.system()).stream()
+        this.port = TierFaultCatalog.clientPort(field, fault.node());
+        this.replicas = ScalingFault.replicasOf(fault.node(), cluster.names(), field.system()).stream()
                 .map(cluster::node)
                 .toList();
         this.callers = cluster.nodes();

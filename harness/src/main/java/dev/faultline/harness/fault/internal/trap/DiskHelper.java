@@ -3,23 +3,23 @@ package dev.faultline.harness.fault.internal.trap;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
-import dev.faultline.harness.internal.Timeouts;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The program {@code faultline-disk} on one node. */
 public record DiskHelper(Shell shell) {
-    private static final Duration PATIENCE = Timeouts.seconds(30);
+    private static final Duration PATIENCE = TimeoutScaling.seconds(30);
 
     /** The helper of a node; empty if the cluster knows that the node has none. */
     public static Optional<DiskHelper> of(Cluster cluster, Node node) {
-        if (cluster instanceof Traps.Source) {
+        if (cluster instanceof TrapController.Source) {
             return Optional.empty();
         }
         Optional<Shell> shell =
-                cluster instanceof ManagedProcesses managed ? managed.disk(node) : Optional.of(node.shell());
+                cluster instanceof HasProcessSupervisor managed ? managed.disk(node) : Optional.of(node.shell());
         return shell.map(DiskHelper::new);
     }
 

@@ -12,7 +12,7 @@ import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.system.KillsAllProcesses;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +66,7 @@ final class TrapInjection implements Injection {
     private void kill() {
         List<SystemUnderTest.Process> others = field.system() instanceof Pausable system
                         && !(system instanceof KillsAllProcesses)
-                        && !(field.cluster() instanceof ManagedProcesses)
+                        && !(field.cluster() instanceof HasProcessSupervisor)
                         && !HasPidNamespaces.isUsedOn(field.cluster(), node)
                 ? system.others(node, victim)
                 : List.of();

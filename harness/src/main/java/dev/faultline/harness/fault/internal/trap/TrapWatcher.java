@@ -4,7 +4,7 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.internal.DaemonThreads;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps traps armed on the nodes, with one thread for each node, and reports those that spring. */
-public final class TrapWatcher implements Traps {
+public final class TrapWatcher implements TrapController {
     /** The helper has room for this many traps. */
     public static final int TRAPS_MAX = 16;
 
@@ -27,7 +27,7 @@ public final class TrapWatcher implements Traps {
     private static final Duration RENEWAL = Duration.ofMillis(500);
 
     /** A held call goes on after this time unless it is claimed, so a trap cannot block a step of the harness for good. */
-    private static final Duration CLAIM_TIMEOUT = Timeouts.seconds(5);
+    private static final Duration CLAIM_TIMEOUT = TimeoutScaling.seconds(5);
 
     private final Cluster cluster;
     private final Owner owner;

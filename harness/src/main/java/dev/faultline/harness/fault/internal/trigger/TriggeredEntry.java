@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one entry that has a trigger. {@link Triggers} guards it. */
+/** The state of one entry that has a trigger. {@link TriggerDispatcher} guards it. */
 final class TriggeredEntry {
     /** The states in their order. After the heal begins, or if an event is skipped, the entry waits again. */
     enum State {

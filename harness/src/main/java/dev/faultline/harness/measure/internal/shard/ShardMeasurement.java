@@ -51,8 +51,8 @@ public record ShardMeasurement(
         }
         return new ShardFigures(
                 steps.nanos(),
-                WaitTimes.of(samples, ShardSample::inDoubt, spareNodes, steps),
-                WaitTimes.of(samples, ShardSample::blocked, spareNodes, steps),
+                TransactionWaitTimes.of(samples, ShardSample::inDoubt, spareNodes, steps),
+                TransactionWaitTimes.of(samples, ShardSample::blocked, spareNodes, steps),
                 tallies.entrySet().stream()
                         .map(shard -> shard.getValue().figures(shard.getKey()))
                         .sorted(Comparator.comparingLong(shard -> -shard.operations()))

@@ -8,8 +8,8 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertFigures.Alert;
 import dev.faultline.harness.store.internal.AlertFigures.Between;
-import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.FaultEpisode;
+import dev.faultline.harness.store.internal.LoadBurst;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -106,7 +106,7 @@ public record NoFalseAlerts(long bound) implements AlertObjective {
         List<Period> aroundBursts() {
             List<Period> parts = new ArrayList<>();
             Period rest = this;
-            for (Burst burst : figures.bursts()) {
+            for (LoadBurst burst : figures.bursts()) {
                 if (burst.overlaps(rest.recovered, end)) {
                     if (rest.start() < burst.began()) {
                         parts.add(new Period(figures, rest.cause, firstFault, rest.recovered, bound, burst.began()));

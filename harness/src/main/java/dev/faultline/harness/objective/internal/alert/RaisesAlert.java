@@ -9,7 +9,7 @@ import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertFigures.Alert;
 import dev.faultline.harness.store.internal.AlertFigures.Between;
 import dev.faultline.harness.store.internal.AlertFigures.Gap;
-import dev.faultline.harness.store.internal.Burst;
+import dev.faultline.harness.store.internal.LoadBurst;
 import dev.faultline.harness.store.internal.PrometheusRecord.Rule;
 import java.util.Comparator;
 import java.util.List;
@@ -112,7 +112,7 @@ public record RaisesAlert(FaultFilter faults, String alert, long bound) implemen
                     .or(this::falseAlarm);
         }
 
-        private Optional<Burst> burstBetween(long from, long to) {
+        private Optional<LoadBurst> burstBetween(long from, long to) {
             return figures.bursts().stream()
                     .filter(burst -> burst.overlaps(from, to))
                     .findFirst();

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.faultline.harness.internal.JsonMappers;
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
-import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord.When;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class AntithesisOutputParser {
     private static final Pattern LINE = Pattern.compile(
-            "([\\w.-]+)" + AssertionCollector.SEPARATOR + "(\\S+) (-?\\d{1,18}) \uFEFF?(.*)", Pattern.DOTALL);
+            "([\\w.-]+)" + AssertionOutputContainer.SEPARATOR + "(\\S+) (-?\\d{1,18}) \uFEFF?(.*)", Pattern.DOTALL);
     private static final ObjectReader JSON = JsonMappers.JSON
             .reader()
             .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS);
-    private static final Comparator<CheckRecord> BY_TIME =
+    private static final Comparator<CheckResultRecord> BY_TIME =
             Comparator.comparingLong(record -> Objects.requireNonNullElse(record.to(), -1L));
 
     /** The Go SDK itself fails this assertion in every program that was built without cgo. */
@@ -46,8 +46,8 @@ final class AntithesisOutputParser {
     private final Set<String> reporting = new HashSet<>();
     private final Set<String> declaring = new HashSet<>();
     private final Set<String> messages = new HashSet<>();
-    private final Map<Assertion, CheckRecord> passed = new LinkedHashMap<>();
-    private final Map<Assertion, CheckRecord> failed = new LinkedHashMap<>();
+    private final Map<Assertion, CheckResultRecord> passed = new LinkedHashMap<>();
+    private final Map<Assertion, CheckResultRecord> failed = new LinkedHashMap<>();
 
     /** The assertions that are meant to be reached, with their places in the source. */
     private final Map<Assertion, String> expected = new LinkedHashMap<>();
@@ -122,7 +122,7 @@ final class AntithesisOutputParser {
         boolean holds = ofPlace ? mustHit : record.path("condition").asBoolean();
         if (record.path("hit").asBoolean() && (holds || when == When.ALWAYS)) {
             JsonNode details = record.path("details");
-            CheckRecord result = CheckRecord.reported(
+            CheckResultRecord result = CheckResultRecord.reported(
                     assertion.message(),
                     when,
                     holds ? Outcome.TRUE : Outcome.FALSE,
@@ -133,8 +133,8 @@ final class AntithesisOutputParser {
     }
 
     /** The failures, earliest first, then the passes, and then what is missing. */
-    List<CheckRecord> results() {
-        List<CheckRecord> results = new ArrayList<>(failed.values());
+    List<CheckResultRecord> results() {
+        List<CheckResultRecord> results = new ArrayList<>(failed.values());
         results.sort(BY_TIME);
         results.addAll(passed.values());
         expected.forEach((assertion, place) -> {
@@ -169,11 +169,12 @@ final class AntithesisOutputParser {
     }
 
     /** To be reached is a {@code sometimes} check for every kind of assertion, so a hunt needs it in only one round. */
-    private static CheckRecord unreached(String name, boolean required, String text) {
-        return CheckRecord.reported(name, When.SOMETIMES, required ? Outcome.REQUIRED : Outcome.NO_ANSWER, null, text);
+    private static CheckResultRecord unreached(String name, boolean required, String text) {
+        return CheckResultRecord.reported(
+                name, When.SOMETIMES, required ? Outcome.REQUIRED : Outcome.NO_ANSWER, null, text);
     }
 
-    private static CheckRecord unanswered(String name, String reason) {
-        return CheckRecord.reported(name, When.ALWAYS, Outcome.REQUIRED, null, reason);
+    private static CheckResultRecord unanswered(String name, String reason) {
+        return CheckResultRecord.reported(name, When.ALWAYS, Outcome.REQUIRED, null, reason);
     }
 }

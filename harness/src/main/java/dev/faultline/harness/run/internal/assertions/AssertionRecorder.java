@@ -3,12 +3,12 @@ package dev.faultline.harness.run.internal.assertions;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 
 /** Starts the collector before the servers, and stores their assertions at the end of the run. */
-public final class AssertionRecorder implements Participant {
+public final class AssertionRecorder implements RunParticipant {
     private final AssertionSettings settings;
     private final RunFolder folder;
     private long origin = Long.MAX_VALUE;
@@ -21,7 +21,7 @@ public final class AssertionRecorder implements Participant {
 
     @Override
     public void beforeStart(Field field) {
-        Guests.of(field.cluster()).start(new AssertionCollector(field.cluster()));
+        Guests.of(field.cluster()).start(new AssertionOutputContainer(field.cluster()));
     }
 
     @Override
@@ -37,10 +37,10 @@ public final class AssertionRecorder implements Participant {
         collected = true;
         AntithesisOutputParser output = new AntithesisOutputParser(settings, origin);
         try {
-            new AssertionCollector(cluster).read(output::add);
+            new AssertionOutputContainer(cluster).read(output::add);
         } catch (RuntimeException e) {
             output.markIncomplete("they could not be collected: " + e.getMessage());
         }
-        CheckRecord.append(folder, output.results());
+        CheckResultRecord.append(folder, output.results());
     }
 }

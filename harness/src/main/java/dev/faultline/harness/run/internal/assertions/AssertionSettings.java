@@ -15,7 +15,7 @@ public record AssertionSettings(List<String> services, List<String> required, bo
         required = List.copyOf(required);
     }
 
-    /** A system whose containers are {@link AssertionCollector#attach attached} to the collector. */
+    /** A system whose containers are {@link AssertionOutputContainer#attach attached} to the collector. */
     public interface Source {
         AssertionSettings assertions();
     }

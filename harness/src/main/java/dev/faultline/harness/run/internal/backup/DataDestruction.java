@@ -5,7 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.process.Revival;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.system.HasBackups;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.SystemUnderTest.Process;
@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Stops the system and destroys its data on every node. This is the only code that does so. */
 public final class DataDestruction {
-    private static final Duration DELETE_TIMEOUT = Timeouts.scaled(Duration.ofMinutes(2));
+    private static final Duration DELETE_TIMEOUT = TimeoutScaling.scaled(Duration.ofMinutes(2));
     /** The directory itself stays, because a disk that can fail may be mounted there. */
     private static final String EMPTY = "[ ! -d \"$1\" ] || find \"$1\" -mindepth 1 -delete";
 

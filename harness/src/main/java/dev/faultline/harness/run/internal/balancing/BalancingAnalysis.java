@@ -1,13 +1,13 @@
 package dev.faultline.harness.run.internal.balancing;
 
-import static dev.faultline.harness.store.internal.RequestCount.STEP_NANOS;
+import static dev.faultline.harness.store.internal.ReplicaRequestCount.STEP_NANOS;
 
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.store.BalancingFigures;
 import dev.faultline.harness.store.BalancingFigures.Outage;
 import dev.faultline.harness.store.BalancingFigures.Replica;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.ReplicaRequestCount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,11 +26,11 @@ public final class BalancingAnalysis {
     /** The expected number of requests to the replica in each sample of its share. */
     private static final int SAMPLE = 20;
 
-    private final List<RequestCount> counts;
+    private final List<ReplicaRequestCount> counts;
     private final List<Window> faults;
     private final long loadEnd;
 
-    private BalancingAnalysis(List<RequestCount> counts, List<Window> faults, long loadEnd) {
+    private BalancingAnalysis(List<ReplicaRequestCount> counts, List<Window> faults, long loadEnd) {
         this.counts = counts;
         this.faults = faults;
         this.loadEnd = loadEnd;
@@ -54,14 +54,14 @@ public final class BalancingAnalysis {
      * @param faults all faults of the run, because the usual shares are those before the first one
      */
     public static List<BalancingFigures> of(
-            Topology topology, List<RequestCount> counts, List<Window> faults, long loadEnd) {
+            Topology topology, List<ReplicaRequestCount> counts, List<Window> faults, long loadEnd) {
         List<BalancingFigures> figures = new ArrayList<>();
         for (Topology.Group group : groups(topology)) {
-            List<RequestCount> own = counts.stream()
+            List<ReplicaRequestCount> own = counts.stream()
                     .filter(count -> count.at() > -STEP_NANOS && count.at() < loadEnd)
                     .filter(count -> group.nodes().contains(count.node()))
                     .toList();
-            if (sum(own, RequestCount::requests) > 0) {
+            if (sum(own, ReplicaRequestCount::requests) > 0) {
                 figures.add(new BalancingAnalysis(own, faults, loadEnd).figures(group));
             }
         }
@@ -72,9 +72,9 @@ public final class BalancingAnalysis {
         List<Replica> replicas = group.nodes().stream()
                 .map(node -> new Replica(
                         node,
-                        sum(to(node, counts), RequestCount::requests),
+                        sum(to(node, counts), ReplicaRequestCount::requests),
                         share(node, counts),
-                        sum(to(node, counts), RequestCount::checks)))
+                        sum(to(node, counts), ReplicaRequestCount::checks)))
                 .toList();
         List<Outage> outages = faults.stream()
                 .filter(fault -> fault.proof() != null && fault.proof().proved() && fault.began() < loadEnd)
@@ -91,19 +91,19 @@ public final class BalancingAnalysis {
     private Outage outage(Window fault, String node) {
         long heal = fault.healStart() == null ? loadEnd : Math.min(loadEnd, fault.healStart());
         Long back = shareBackAfter(node, heal, Objects.requireNonNullElse(fault.healEnd(), heal));
-        List<RequestCount> down = to(node, between(fault.began(), heal - STEP_NANOS));
+        List<ReplicaRequestCount> down = to(node, between(fault.began(), heal - STEP_NANOS));
         // A connection that never opened may have been meant for a request or for a health check.
-        if (fault.includes("partition") || sum(down, RequestCount::unopened) > 1) {
+        if (fault.includes("partition") || sum(down, ReplicaRequestCount::unopened) > 1) {
             Long refused = fault.includes("kill") && !fault.includes("partition")
                     ? refusedFor(node, fault.began(), heal)
                     : null;
-            boolean untilHeal =
-                    refused != null && sum(between(fault.began() + refused, heal), RequestCount::requests) < SAMPLE;
+            boolean untilHeal = refused != null
+                    && sum(between(fault.began() + refused, heal), ReplicaRequestCount::requests) < SAMPLE;
             return new Outage(fault.name(), node, null, refused, untilHeal, back);
         }
         long last = fault.began();
         long longestGap = 0;
-        for (RequestCount count : down) {
+        for (ReplicaRequestCount count : down) {
             if (count.requests() > 0) {
                 longestGap = Math.max(longestGap, count.at() + STEP_NANOS - last);
                 last = count.at() + STEP_NANOS;
@@ -112,9 +112,9 @@ public final class BalancingAnalysis {
         // A balancer that tries the replica again now and then has not stopped just because the heal fell into a gap.
         boolean untilHeal = longestGap > 0 && heal - last <= longestGap + STEP_NANOS;
         // If the whole group got nothing later, the clients were stuck, and the balancer may not have reacted at all.
-        boolean seen = untilHeal || sum(between(last, heal), RequestCount::requests) >= SAMPLE;
+        boolean seen = untilHeal || sum(between(last, heal), ReplicaRequestCount::requests) >= SAMPLE;
         Long traffic = seen ? Long.valueOf(last - fault.began()) : null;
-        return new Outage(fault.name(), node, sum(down, RequestCount::requests), traffic, untilHeal, back);
+        return new Outage(fault.name(), node, sum(down, ReplicaRequestCount::requests), traffic, untilHeal, back);
     }
 
     /**
@@ -123,9 +123,9 @@ public final class BalancingAnalysis {
      */
     private @Nullable Long refusedFor(String node, long began, long heal) {
         long firstFault = faults.get(0).injectStart();
-        List<RequestCount> baseline = to(node, between(0, firstFault));
-        long requests = sum(baseline, RequestCount::requests);
-        long checks = sum(baseline, RequestCount::checks);
+        List<ReplicaRequestCount> baseline = to(node, between(0, firstFault));
+        long requests = sum(baseline, ReplicaRequestCount::requests);
+        long checks = sum(baseline, ReplicaRequestCount::checks);
         if (requests < Math.max(SAMPLE, 2 * checks)) {
             return null;
         }
@@ -133,7 +133,7 @@ public final class BalancingAnalysis {
         long attempts = 0;
         double greatestExcess = 0;
         long lasted = 0;
-        for (RequestCount count : to(node, between(began, heal - STEP_NANOS))) {
+        for (ReplicaRequestCount count : to(node, between(began, heal - STEP_NANOS))) {
             attempts += count.requests() + count.checks() + count.unopened();
             long elapsed = count.at() + STEP_NANOS - began;
             double excess = attempts - threshold * elapsed;
@@ -147,8 +147,8 @@ public final class BalancingAnalysis {
 
     /** A balancer may notice the outage only while the replica restarts, so a share must last until {@code healEnd}. */
     private @Nullable Long shareBackAfter(String node, long heal, long healEnd) {
-        List<RequestCount> before = between(0, faults.get(0).injectStart());
-        if (sum(to(node, before), RequestCount::requests) < SAMPLE) {
+        List<ReplicaRequestCount> before = between(0, faults.get(0).injectStart());
+        if (sum(to(node, before), ReplicaRequestCount::requests) < SAMPLE) {
             return null;
         }
         double baseline = share(node, before);
@@ -156,10 +156,10 @@ public final class BalancingAnalysis {
                 .mapToLong(Window::injectStart)
                 .filter(start -> start > heal)
                 .reduce(loadEnd, Math::min);
-        List<RequestCount> after = between(heal - STEP_NANOS + 1, next);
+        List<ReplicaRequestCount> after = between(heal - STEP_NANOS + 1, next);
         Long back = null;
         for (int first = 0; first < after.size(); first++) {
-            RequestCount start = after.get(first);
+            ReplicaRequestCount start = after.get(first);
             if (back != null && start.at() >= healEnd) {
                 break;
             }
@@ -181,21 +181,22 @@ public final class BalancingAnalysis {
         return back;
     }
 
-    private List<RequestCount> between(long from, long to) {
+    private List<ReplicaRequestCount> between(long from, long to) {
         return counts.stream()
                 .filter(count -> count.at() >= from && count.at() < to)
                 .toList();
     }
 
-    private static double share(String node, List<RequestCount> counts) {
-        return (double) sum(to(node, counts), RequestCount::requests) / (double) sum(counts, RequestCount::requests);
+    private static double share(String node, List<ReplicaRequestCount> counts) {
+        return (double) sum(to(node, counts), ReplicaRequestCount::requests)
+                / (double) sum(counts, ReplicaRequestCount::requests);
     }
 
-    private static List<RequestCount> to(String node, List<RequestCount> counts) {
+    private static List<ReplicaRequestCount> to(String node, List<ReplicaRequestCount> counts) {
         return counts.stream().filter(count -> count.node().equals(node)).toList();
     }
 
-    private static long sum(List<RequestCount> counts, ToLongFunction<RequestCount> field) {
+    private static long sum(List<ReplicaRequestCount> counts, ToLongFunction<ReplicaRequestCount> field) {
         return counts.stream().mapToLong(field).sum();
     }
 }

@@ -1,8 +1,8 @@
 package dev.faultline.harness.run.internal.balancing;
 
 import dev.faultline.harness.secret.Secrets;
-import dev.faultline.harness.store.internal.MemberAnswers.Route;
-import dev.faultline.harness.store.internal.MemberAnswers.Tally;
+import dev.faultline.harness.store.internal.MemberHttpReplies.Route;
+import dev.faultline.harness.store.internal.MemberHttpReplies.Tally;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -6,8 +6,8 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.Resources;
-import dev.faultline.harness.internal.Timeouts;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Records the packets that enter and leave each node, without Faultline's own traffic, and keeps a pcap file per node. */
-public final class PacketCapture implements Participant {
+public final class PacketCapture implements RunParticipant {
     /** The recorder writes two files in turn, so it keeps between one and two times this much of the newest packets. */
     private static final int HALF_BYTES = 32 << 20;
 
@@ -32,7 +32,7 @@ public final class PacketCapture implements Participant {
     private static final String PROGRAM = "/run/faultline/capture.pl";
     private static final String FILE = "/var/log/faultline/capture.pcap";
     private static final String LOG = "/var/log/faultline/capture.log";
-    private static final Duration TIMEOUT = Timeouts.seconds(20);
+    private static final Duration TIMEOUT = TimeoutScaling.seconds(20);
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final RunFolder folder;

@@ -10,14 +10,14 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
-import dev.faultline.harness.store.internal.CheckRecord.Phase;
-import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord.Phase;
+import dev.faultline.harness.store.internal.CheckResultRecord.When;
 import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.system.internal.HasChecks;
 import dev.faultline.harness.system.internal.NamedCheck;
@@ -48,7 +48,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates the named checks before, during and after the load. It only stores their results. */
-public final class CheckRunner implements Participant {
+public final class CheckRunner implements RunParticipant {
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -91,16 +91,16 @@ public final class CheckRunner implements Participant {
     }
 
     /** The participants for the test's checks, controls and own load, if it has any. */
-    public List<Participant> participants(boolean leaveRunning) {
-        List<Participant> all = new ArrayList<>();
+    public List<RunParticipant> participants(boolean leaveRunning) {
+        List<RunParticipant> all = new ArrayList<>();
         if (!checks.isEmpty() || test.system() instanceof HasChecks) {
             all.add(this);
         }
         if (test.system() instanceof HasChecks declared && !declared.loads().isEmpty()) {
-            all.add(new LoadRunner(test, declared, this, folder, progress, stopped));
+            all.add(new LoadCommandRunner(test, declared, this, folder, progress, stopped));
         }
         if (test.settings().has(Setting.STRICT_ASSERTIONS) || test.system() instanceof ServesOneApplication) {
-            all.add(new LoadAssertions(
+            all.add(new FailedAssertionRecorder(
                     test.settings().find(Setting.STRICT_ASSERTIONS).orElse(false), this::store));
         }
         List<NamedCheck> controlled =
@@ -140,7 +140,7 @@ public final class CheckRunner implements Participant {
             Attempt attempt = repeat(check, limit, answer -> isUsable(check, answer));
             Answer answer = attempt.answer();
             boolean usable = isUsable(check, answer);
-            CheckRecord first = store(
+            CheckResultRecord first = store(
                     check,
                     Phase.BEFORE,
                     usable ? attempt : new Attempt(Answer.of(Outcome.NO_ANSWER, answer.output()), null, null));
@@ -308,9 +308,9 @@ public final class CheckRunner implements Participant {
         return baseline.answer();
     }
 
-    private CheckRecord store(NamedCheck check, Phase phase, Attempt attempt) {
+    private CheckResultRecord store(NamedCheck check, Phase phase, Attempt attempt) {
         Outcome outcome = attempt.answer().outcome();
-        CheckRecord record = new CheckRecord(
+        CheckResultRecord record = new CheckResultRecord(
                 check.name(),
                 check.when(),
                 phase,
@@ -330,8 +330,8 @@ public final class CheckRunner implements Participant {
         return record;
     }
 
-    void store(CheckRecord record) {
-        CheckRecord.append(folder, List.of(record));
+    void store(CheckResultRecord record) {
+        CheckResultRecord.append(folder, List.of(record));
         if (record.when() == When.ALWAYS && record.outcome() == Outcome.FALSE && loadOver.getCount() > 0) {
             onViolation.accept(record.name());
         }

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.checks;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.net.internal.ProxyRoutes;
+import dev.faultline.harness.net.internal.RoutesThroughProxies;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Measures a load in a container by counting the packets from its address on a node. */
-final class ContainerLoadMeter implements TrafficMeter {
+final class ContainerLoadMeter implements LoadTrafficMeter {
     private static final AtomicInteger CHAINS = new AtomicInteger();
 
     /** Counts connection attempts and data before a fault can drop them, and treats the container as a client. */
@@ -50,19 +50,19 @@ final class ContainerLoadMeter implements TrafficMeter {
             """;
 
     private final Node node;
-    private final HttpCounts http;
+    private final LoadHttpReplyCounter http;
     private final String source;
     private final Shell.Session session;
     private final long[] totals = new long[6];
     private long sampledAt;
     private volatile boolean cut;
 
-    ContainerLoadMeter(Field field, Node node, String source, Consumer<Sample> samples, HttpCounts http) {
+    ContainerLoadMeter(Field field, Node node, String source, Consumer<Sample> samples, LoadHttpReplyCounter http) {
         this.node = node;
         this.http = http;
         this.source = source;
         String chain = "OWN_LOAD_" + CHAINS.incrementAndGet();
-        String rules = ((ProxyRoutes) field.cluster().network())
+        String rules = ((RoutesThroughProxies) field.cluster().network())
                 .routes(node.name()).stream()
                         .filter(route -> route.peer() == null)
                         .map(route -> RULES.formatted(chain, source, route.port(), route.listen()))

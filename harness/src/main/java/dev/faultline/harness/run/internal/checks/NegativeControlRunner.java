@@ -6,18 +6,18 @@ import dev.faultline.harness.cluster.internal.OutlivesRun;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.settings.Setting;
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
-import dev.faultline.harness.store.internal.CheckRecord.Phase;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord.Phase;
 import dev.faultline.harness.system.internal.NamedCheck;
 import dev.faultline.harness.system.internal.NamedCheck.Answer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Breaks the rule of each check on purpose at the very end of a run, and stores whether the check noticed. */
-final class NegativeControlRunner implements Participant {
+final class NegativeControlRunner implements RunParticipant {
     private final Test test;
     private final List<NamedCheck> checks;
     private final CheckRunner runner;
@@ -88,7 +88,7 @@ final class NegativeControlRunner implements Participant {
     }
 
     private void store(NamedCheck check, Outcome outcome, String output) {
-        runner.store(
-                new CheckRecord(check.name(), check.when(), Phase.CONTROL, outcome, null, null, output, List.of()));
+        runner.store(new CheckResultRecord(
+                check.name(), check.when(), Phase.CONTROL, outcome, null, null, output, List.of()));
     }
 }

@@ -8,8 +8,8 @@ import dev.faultline.harness.generator.Next;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.fault.FaultTimes;
-import dev.faultline.harness.run.internal.steady.DecisionLog;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.run.internal.steady.TimingDecisionLog;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class ClosingLoad implements Generator {
     private static final double RATE_MAX = 200;
 
     private final RecoveryTally tally;
-    private final DecisionLog decisions;
+    private final TimingDecisionLog decisions;
     private final DoubleSupplier baseRate;
     private final double fastRate;
     private final long quietFrom;
@@ -64,7 +64,7 @@ public final class ClosingLoad implements Generator {
      */
     public ClosingLoad(
             RecoveryTally tally,
-            DecisionLog decisions,
+            TimingDecisionLog decisions,
             Generator operations,
             Workload.Shape shape,
             DoubleSupplier baseRate,
@@ -212,7 +212,7 @@ public final class ClosingLoad implements Generator {
     }
 
     /** How each kind was served in the end; null if the run was stopped or the workload ran out of operations. */
-    public @Nullable List<LoadRecord.Kind> kinds() {
+    public @Nullable List<LoadWaitsRecord.Kind> kinds() {
         return over && !exhausted ? tally.kinds() : null;
     }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.closing;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.util.List;
 
 /** Compares how each kind of operation is served after the last heal with how it was served before the first fault. */
@@ -35,5 +35,5 @@ public interface RecoveryTally {
     boolean isLate();
 
     /** Every kind that was served at some time. */
-    List<LoadRecord.Kind> kinds();
+    List<LoadWaitsRecord.Kind> kinds();
 }

@@ -8,8 +8,8 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.connection.Connections;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.connection.ClientConnector;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.capture.PacketCapture;
 import dev.faultline.harness.run.internal.crashimages.ImageCheck.Result;
 import dev.faultline.harness.run.internal.crashimages.ImageServer.ClockOffset;
@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records the load of a run with {@code --crash-images}, checks the images afterwards, and keeps those that fail. */
-public final class CrashImageDrill implements Participant {
+public final class CrashImageDrill implements RunParticipant {
     /** The name of the steps that report its progress. */
     public static final String STEP = "crashes";
 
@@ -40,7 +40,7 @@ public final class CrashImageDrill implements Participant {
     private static final String RECORDED_CALLS = "/var/tmp/faultline-recorded-calls";
 
     private final Test test;
-    private final Connections connections;
+    private final ClientConnector connections;
     private final RunFolder folder;
     private final Progress progress;
     private final BooleanSupplier stopped;
@@ -50,7 +50,7 @@ public final class CrashImageDrill implements Participant {
     private long origin;
 
     public CrashImageDrill(
-            Test test, Connections connections, RunFolder folder, Progress progress, BooleanSupplier stopped) {
+            Test test, ClientConnector connections, RunFolder folder, Progress progress, BooleanSupplier stopped) {
         this.test = test;
         this.connections = connections;
         this.folder = folder;
@@ -113,7 +113,7 @@ public final class CrashImageDrill implements Participant {
                 if (disk.hasAttributes()) {
                     throw new IllegalStateException("the server uses extended attributes, which images lack");
                 }
-                server.takeOver(new ImageFiles(CrashImage.durable(disk, 0)));
+                server.takeOver(new ImageBuildCommands(CrashImage.durable(disk, 0)));
                 search.run(
                         clock.nanos()
                                 + test.settings().get(Setting.CRASH_IMAGES).toNanos(),
@@ -154,7 +154,7 @@ public final class CrashImageDrill implements Participant {
         boolean kept = false;
         try {
             PacketCapture.createPrivate(folder.captures());
-            check.server().archive(new ImageFiles(image), archive);
+            check.server().archive(new ImageBuildCommands(image), archive);
             Files.writeString(
                     script,
                     ((HasContainerData) field.cluster())

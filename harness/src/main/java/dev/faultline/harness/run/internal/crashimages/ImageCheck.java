@@ -75,7 +75,7 @@ record ImageCheck(
     }
 
     Result check(CrashImage image, boolean twice) {
-        server.build(new ImageFiles(image));
+        server.build(new ImageBuildCommands(image));
         return checkBuilt(image, () -> twice);
     }
 

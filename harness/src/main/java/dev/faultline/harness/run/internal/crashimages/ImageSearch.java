@@ -2,10 +2,10 @@ package dev.faultline.harness.run.internal.crashimages;
 
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.crashimages.ImageCandidates.Candidate;
-import dev.faultline.harness.run.internal.crashimages.ImageCandidates.Subject;
 import dev.faultline.harness.run.internal.crashimages.ImageCheck.Kind;
 import dev.faultline.harness.run.internal.crashimages.ImageCheck.Result;
+import dev.faultline.harness.run.internal.crashimages.ImageEnumerator.Candidate;
+import dev.faultline.harness.run.internal.crashimages.ImageEnumerator.Subject;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
@@ -74,7 +74,7 @@ final class ImageSearch {
 
     void run(long deadline, Progress progress) {
         Test test = patient.test();
-        List<Candidate> candidates = new ImageCandidates(disk, shapes)
+        List<Candidate> candidates = new ImageEnumerator(disk, shapes)
                 .inOrder(test.seed().fork("images").dice());
         candidates.forEach(candidate -> counts(candidate).possible++);
         int failuresMax = test.settings().find(Setting.STOP_ON_VIOLATION).orElse(true) ? 1 : FAILURES_MAX;
@@ -121,7 +121,7 @@ final class ImageSearch {
 
     private void check(Candidate candidate) {
         CrashImage image = candidate.image().get().latest();
-        ImageFiles files = new ImageFiles(image);
+        ImageBuildCommands files = new ImageBuildCommands(image);
         String identity = patient.server().build(files);
         Counts counts = counts(candidate);
         int earlier = checked.getOrDefault(identity, -1);
@@ -143,7 +143,7 @@ final class ImageSearch {
     }
 
     /** A recovery that repairs nothing can be wrong too, so the image's pattern counts. Known ones are repeated ever more rarely. */
-    private boolean isNewRecovery(Candidate candidate, ImageFiles files) {
+    private boolean isNewRecovery(Candidate candidate, ImageBuildCommands files) {
         String recovery = candidate.pattern() + files.changesIn(patient.server().listFiles());
         return Integer.bitCount(recoveries.merge(recovery, 1, Integer::sum)) == 1;
     }

@@ -7,7 +7,7 @@ import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.process.Revival;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class ImageServer implements AutoCloseable {
     private static final String SHARED_MEMORY = "/run/faultline/image-shm";
     private static final String ARCHIVE = "/var/tmp/faultline-image.tar.gz";
-    private static final Duration TIMEOUT = Timeouts.seconds(60);
+    private static final Duration TIMEOUT = TimeoutScaling.seconds(60);
     private static final int CLOCK_READINGS = 30;
 
     /** Only one image exists at a time. It lies in memory, where syncs are free, under the name for which the gate waits. */
@@ -65,7 +65,7 @@ final class ImageServer implements AutoCloseable {
     }
 
     /** Restarts the container without its server, with the images in place of its disk. */
-    void takeOver(ImageFiles first) {
+    void takeOver(ImageBuildCommands first) {
         killContainer();
         node.shell().script("mounting the crash images", MOUNT).orThrow();
         request("listen");
@@ -92,7 +92,7 @@ final class ImageServer implements AutoCloseable {
     }
 
     /** Returns a hash that is equal for images with the same names and bytes. */
-    String build(ImageFiles files) {
+    String build(ImageBuildCommands files) {
         return request(files.commands() + "digest").get(0);
     }
 
@@ -121,7 +121,7 @@ final class ImageServer implements AutoCloseable {
         return request("list");
     }
 
-    void archive(ImageFiles files, Path to) {
+    void archive(ImageBuildCommands files, Path to) {
         build(files);
         node.shell()
                 .exec(

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.crashpoints;
 import dev.faultline.harness.fault.Trigger.FileCall;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.internal.DaemonThreads;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -19,7 +19,7 @@ final class ArmedTrap {
 
     /** A held call goes on after this time unless it is claimed, so a trap cannot block a step of the harness for good. */
     private static final String CLAIM_MILLIS =
-            Long.toString(Timeouts.seconds(10).toMillis());
+            Long.toString(TimeoutScaling.seconds(10).toMillis());
 
     private final DiskHelper disk;
     private final FileCall call;

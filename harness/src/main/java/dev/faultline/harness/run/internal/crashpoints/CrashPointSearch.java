@@ -7,13 +7,13 @@ import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.fault.internal.trap.Trap;
-import dev.faultline.harness.fault.internal.trigger.FaultControl;
 import dev.faultline.harness.fault.internal.trigger.FaultPacing;
+import dev.faultline.harness.fault.internal.trigger.OnDemandFaults;
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Next;
 import dev.faultline.harness.internal.DaemonThreads;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.Progress;
@@ -27,7 +27,7 @@ import dev.faultline.harness.store.internal.CrashTrialsRecord.Ending;
 import dev.faultline.harness.store.internal.CrashTrialsRecord.Pair;
 import dev.faultline.harness.store.internal.CrashTrialsRecord.Point;
 import dev.faultline.harness.store.internal.CrashTrialsRecord.Trial;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import dev.faultline.harness.store.internal.SkippedChecks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,19 +54,19 @@ public final class CrashPointSearch {
     private static final Logger LOG = LoggerFactory.getLogger(CrashPointSearch.class);
     private static final Duration NAMED_TIMEOUT = Duration.ofSeconds(15);
     private static final int REPETITIONS_MIN = 3;
-    private static final Duration TO_STOP = Timeouts.seconds(10);
+    private static final Duration TO_STOP = TimeoutScaling.seconds(10);
 
     /** Each read of a set adds all of it to the history. */
     private static final long VALUES_READ_MAX = 2_000_000;
 
     private final Test test;
     private final Field field;
-    private final FaultControl faults;
+    private final OnDemandFaults faults;
     private final FaultPacing pacing;
     private final Progress progress;
     private final Earlier earlier;
     private final FileCallCollector calls;
-    private final TrialGenerator load;
+    private final TrialLoadGenerator load;
     private final DiscoveredPoints census;
     private final TrialOrder order;
     private final TrialRunner trials;
@@ -86,7 +86,7 @@ public final class CrashPointSearch {
     public CrashPointSearch(
             Test test,
             Field field,
-            FaultControl faults,
+            OnDemandFaults faults,
             FaultPacing pacing,
             FileCallCollector calls,
             Earlier earlier,
@@ -103,7 +103,7 @@ public final class CrashPointSearch {
                 .flatMap(text -> ProvokedTrap.parse(text).stream())
                 .toList();
 
-        load = new TrialGenerator(test.workload(), test.clientShape(), test.options());
+        load = new TrialLoadGenerator(test.workload(), test.clientShape(), test.options());
         census = new DiscoveredPoints(earlier.points().stream()
                 .filter(point -> PointDiscovery.canProvoke(test, point.provocation()))
                 .toList());
@@ -311,7 +311,7 @@ public final class CrashPointSearch {
     public void store(RunFolder folder) {
         trials.fatalLines.reactions().write(folder);
         if (overtime > 0) {
-            new LoadRecord(
+            new LoadWaitsRecord(
                             sent().timeLimit().toNanos(),
                             List.of(),
                             null,

@@ -36,7 +36,7 @@ final class PointDiscovery {
     private final Field field;
     private final FileCallCollector calls;
     private final DiscoveredPoints census;
-    private final Provocations provocations;
+    private final FileCallProvoker provocations;
     private final long deadline;
     private final Consumer<String> leftOut;
 
@@ -46,7 +46,7 @@ final class PointDiscovery {
             Field field,
             FileCallCollector calls,
             DiscoveredPoints census,
-            Provocations provocations,
+            FileCallProvoker provocations,
             long deadline,
             Consumer<String> leftOut) {
         this.test = test;

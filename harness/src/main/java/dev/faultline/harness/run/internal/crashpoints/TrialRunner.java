@@ -8,7 +8,7 @@ import dev.faultline.harness.fault.internal.trap.LostData;
 import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
-import dev.faultline.harness.fault.internal.trigger.FaultControl;
+import dev.faultline.harness.fault.internal.trigger.OnDemandFaults;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.internal.CrashPoints.Seen;
 import dev.faultline.harness.store.internal.CrashTrialsRecord.Ending;
@@ -47,11 +47,11 @@ final class TrialRunner {
     private static final int UNTORN_MAX = 12;
 
     final TrialSteps steps;
-    final Provocations provocations;
-    final FatalLines fatalLines;
+    final FileCallProvoker provocations;
+    final FatalLinesByTrial fatalLines;
     private final Field field;
-    private final TrialGenerator load;
-    private final FaultControl faults;
+    private final TrialLoadGenerator load;
+    private final OnDemandFaults faults;
     private final DiscoveredPoints census;
     private final FileCallCollector calls;
     final boolean mayKill;
@@ -88,16 +88,16 @@ final class TrialRunner {
     TrialRunner(
             Test test,
             Field field,
-            TrialGenerator load,
-            FaultControl faults,
+            TrialLoadGenerator load,
+            OnDemandFaults faults,
             Predicate<Set<String>> mayHit,
             DiscoveredPoints census,
             FileCallCollector calls,
             Set<String> knownSymptoms) {
         this.knownSymptoms = knownSymptoms;
-        this.fatalLines = new FatalLines(field, faults);
+        this.fatalLines = new FatalLinesByTrial(field, faults);
         this.steps = new TrialSteps(test, field, load, faults, () -> armed != null && armed.hasSprung());
-        this.provocations = new Provocations(test, field, steps, faults, mayHit);
+        this.provocations = new FileCallProvoker(test, field, steps, faults, mayHit);
         this.field = field;
         this.load = load;
         this.faults = faults;

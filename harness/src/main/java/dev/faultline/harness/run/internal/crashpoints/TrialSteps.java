@@ -4,9 +4,9 @@ import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.client.internal.ReadsBack;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.fault.internal.trigger.FaultControl;
+import dev.faultline.harness.fault.internal.trigger.OnDemandFaults;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.settings.InitialNodeNames;
 import dev.faultline.harness.store.internal.CrashTrialsRecord.Ending;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
@@ -35,8 +35,8 @@ final class TrialSteps {
 
     private final Test test;
     private final Field field;
-    private final TrialGenerator load;
-    private final FaultControl faults;
+    private final TrialLoadGenerator load;
+    private final OnDemandFaults faults;
     private final BooleanSupplier sprung;
     private final Deque<Integer> active = new ArrayDeque<>();
     private final Map<String, Long> nanos = new ConcurrentSkipListMap<>();
@@ -57,7 +57,7 @@ final class TrialSteps {
         }
     }
 
-    TrialSteps(Test test, Field field, TrialGenerator load, FaultControl faults, BooleanSupplier sprung) {
+    TrialSteps(Test test, Field field, TrialLoadGenerator load, OnDemandFaults faults, BooleanSupplier sprung) {
         this.test = test;
         this.field = field;
         this.load = load;
@@ -147,7 +147,8 @@ final class TrialSteps {
     }
 
     private int entryIndex(String node) {
-        return NodeNames.ofClients(test.system(), field.cluster().names()).indexOf(node);
+        return InitialNodeNames.ofClients(test.system(), field.cluster().names())
+                .indexOf(node);
     }
 
     /** Writes while a node is down, and returns false if the other nodes stop acknowledging. */

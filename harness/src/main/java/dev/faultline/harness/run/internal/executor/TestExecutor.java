@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Aftermath;
@@ -15,7 +15,7 @@ import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.lifecycle.HistoryBuffer;
 import dev.faultline.harness.run.internal.verdict.StoredRun;
-import dev.faultline.harness.run.internal.verdict.VerdictFiles;
+import dev.faultline.harness.run.internal.verdict.VerdictWriter;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -125,10 +125,10 @@ public final class TestExecutor {
             return judge.withoutReport(folder);
         }
         StoredRun run = new StoredRun(test.system(), test.workload(), test.options(), folder, history);
-        VerdictRecord verdict = VerdictFiles.writeVerdict(run, clock, began);
+        VerdictRecord verdict = VerdictWriter.writeVerdict(run, clock, began);
         writeRest = () -> {
             buffer.store();
-            VerdictFiles.writeRest(run, verdict);
+            VerdictWriter.writeRest(run, verdict);
         };
         return verdict;
     }
@@ -176,7 +176,7 @@ public final class TestExecutor {
         Consumer<Boolean> afterWait = finished -> {
             if (!finished) {
                 console.line("  stopping   not finished after "
-                        + Timeouts.seconds(Shutdown.SECONDS_TO_STOP).toSeconds()
+                        + TimeoutScaling.seconds(Shutdown.SECONDS_TO_STOP).toSeconds()
                         + " s; the next run cleans up the leftovers");
             }
             beforeExit.run();

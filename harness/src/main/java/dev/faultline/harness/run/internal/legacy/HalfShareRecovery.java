@@ -1,8 +1,8 @@
 package dev.faultline.harness.run.internal.legacy;
 
-import dev.faultline.harness.store.internal.LoadRecord.Attempts;
-import dev.faultline.harness.store.internal.LoadRecord.Kind;
-import dev.faultline.harness.store.internal.LoadRecord.State;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Attempts;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Kind;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

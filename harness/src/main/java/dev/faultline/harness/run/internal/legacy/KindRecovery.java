@@ -1,11 +1,11 @@
 package dev.faultline.harness.run.internal.legacy;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.run.internal.closing.ConflictSeries;
+import dev.faultline.harness.run.internal.closing.ConflictStreak;
 import dev.faultline.harness.run.internal.steady.NodeRequestCounts;
-import dev.faultline.harness.store.internal.LoadRecord.Attempts;
-import dev.faultline.harness.store.internal.LoadRecord.Kind;
-import dev.faultline.harness.store.internal.LoadRecord.State;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Attempts;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Kind;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ final class KindRecovery {
     private final Set<String> excluded;
     private final int nodeCount;
     private final Map<String, OnNode> nodes = new TreeMap<>();
-    private final ConflictSeries conflicts = new ConflictSeries();
+    private final ConflictStreak conflicts = new ConflictStreak();
     private boolean recovered;
     private boolean late;
 

@@ -3,9 +3,9 @@ package dev.faultline.harness.run.internal.legacy;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.measure.history.ReplyCategory;
 import dev.faultline.harness.run.internal.closing.RecoveryTally;
-import dev.faultline.harness.run.internal.steady.LoadWatch;
+import dev.faultline.harness.run.internal.steady.LoadEvidenceMonitor;
 import dev.faultline.harness.run.internal.steady.RequestKind;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class SteadyStateTally implements RecoveryTally {
     /** A node that gets no request of a kind for this long in the closing load is not expected to get another. */
     private static final long IDLE_NANOS = 5_000_000_000L;
 
-    private final LoadWatch load;
+    private final LoadEvidenceMonitor load;
     private final Set<String> answers;
     private final long recoveryNanos;
     private final int nodes;
@@ -48,7 +48,11 @@ public final class SteadyStateTally implements RecoveryTally {
      * @param leftOut the nodes that were removed or damaged on purpose so far
      */
     public SteadyStateTally(
-            LoadWatch load, Set<String> answers, Duration recoveryTime, int nodes, Supplier<Set<String>> leftOut) {
+            LoadEvidenceMonitor load,
+            Set<String> answers,
+            Duration recoveryTime,
+            int nodes,
+            Supplier<Set<String>> leftOut) {
         this.load = load;
         this.answers = answers;
         this.recoveryNanos = recoveryTime.toNanos();
@@ -132,7 +136,7 @@ public final class SteadyStateTally implements RecoveryTally {
     }
 
     @Override
-    public List<LoadRecord.Kind> kinds() {
+    public List<LoadWaitsRecord.Kind> kinds() {
         return everServed.stream()
                 .map(kind -> recovery(kind).record(kind, load.steady().attempts(kind)))
                 .toList();

@@ -6,14 +6,14 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
 import dev.faultline.harness.run.internal.backup.BackupThread;
 import dev.faultline.harness.run.internal.backup.DataDestruction;
 import dev.faultline.harness.run.internal.backup.FailureMessages;
-import dev.faultline.harness.run.internal.backup.StateReader;
+import dev.faultline.harness.run.internal.backup.SettledStateReader;
 import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.system.Backup;
 import dev.faultline.harness.system.NodeLogs;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Takes a backup under load and, after the load, destroys the data of all nodes, proves that it is gone, and restores
  * the backup. It only records what happened; a rule of the verdict checks the record.
  */
-final class BackupDrill implements Participant {
+final class BackupDrill implements RunParticipant {
     private static final Logger LOG = LoggerFactory.getLogger(BackupDrill.class);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
@@ -62,13 +62,13 @@ final class BackupDrill implements Participant {
             BackupThread.Result result = thread.await(run::isStopped);
             BackupRecord.Taken taken = result.taken();
             record = record.withBackup(taken);
-            ServiceNames names = run.names(field.cluster());
+            NodeServiceNames names = run.names(field.cluster());
             run.progress.step(
                     "backup",
                     String.format(
                             Locale.ROOT, "taken from %s at %.1f s", names.of(taken.source()), taken.began() / 1e9),
                     (taken.ended() - taken.began()) / 1_000_000);
-            StateReader reader = reader(field, run.entry(field.cluster()));
+            SettledStateReader reader = reader(field, run.entry(field.cluster()));
             destroy(field, reader, names);
             restore(field, result.backup(), reader);
         } catch (Backup.Rejected e) {
@@ -83,9 +83,9 @@ final class BackupDrill implements Participant {
         (run.isStopped() && record.restored().isEmpty() ? record.stopped() : record).write(run.folder);
     }
 
-    private StateReader reader(Field field, List<Node> entry) {
+    private SettledStateReader reader(Field field, List<Node> entry) {
         Duration timeout = Collections.max(List.of(READ_TIMEOUT, test.opTimeout()));
-        return new StateReader(
+        return new SettledStateReader(
                 entry,
                 node -> run.connections.open(node, entry.indexOf(node), timeout),
                 ((ChecksRestores) test.workload()).restoreChecker(test.options()),
@@ -95,7 +95,7 @@ final class BackupDrill implements Participant {
     }
 
     /** The read that proves the loss may create tables, so the data is destroyed once more for the restore. */
-    private void destroy(Field field, StateReader reader, ServiceNames names) {
+    private void destroy(Field field, SettledStateReader reader, NodeServiceNames names) {
         long began = field.clock().nanos();
         requireRunning();
         LogCollection.collect(test.system(), field.cluster(), run.folder);
@@ -114,7 +114,7 @@ final class BackupDrill implements Participant {
                 (field.clock().nanos() - began) / 1_000_000);
     }
 
-    private void restore(Field field, Backup backup, StateReader reader) throws Exception {
+    private void restore(Field field, Backup backup, SettledStateReader reader) throws Exception {
         run.connections.renewLogins();
         Cluster cluster = field.cluster();
         long began = field.clock().nanos();
@@ -129,7 +129,7 @@ final class BackupDrill implements Participant {
                     : new IllegalStateException("during the restore, " + failure.get());
         }
         backup.restore(cluster);
-        StateReader.Round round = reader.restored(record.emptyOn().size());
+        SettledStateReader.Round round = reader.restored(record.emptyOn().size());
         record = record.withRestored(round.stored(), round.since() - began);
         run.progress.step(
                 "restored",

@@ -2,10 +2,10 @@ package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.internal.ExplainsFailedStart;
 import dev.faultline.harness.cluster.internal.OutlivesRun;
-import dev.faultline.harness.cluster.internal.StoresDiagnostics;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.system.MountsFileSystems;
@@ -34,7 +34,7 @@ public record ClusterStage(RunContext run) {
     }
 
     /** Creates nodes that have what the test and the participants need. */
-    public Cluster create(List<Participant> participants) {
+    public Cluster create(List<RunParticipant> participants) {
         Test test = run.test;
         Provider provider = run.provider
                 .seeded(test.seed().fork("world"))
@@ -46,10 +46,10 @@ public record ClusterStage(RunContext run) {
         if (run.needsDisks() || test.system() instanceof MountsFileSystems) {
             provider = provider.withFailingDisks();
         }
-        for (Participant participant : participants) {
+        for (RunParticipant participant : participants) {
             provider = participant.equip(provider);
         }
-        if (provider instanceof StoresDiagnostics diagnosing) {
+        if (provider instanceof ExplainsFailedStart diagnosing) {
             provider = diagnosing.storingIn(run.folder.path(), run.progress::note);
         }
         return provider.provide(

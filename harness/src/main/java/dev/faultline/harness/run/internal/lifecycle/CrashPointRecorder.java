@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.store.internal.CrashPoints;
 import dev.faultline.harness.store.internal.CrashPoints.Seen;
 import dev.faultline.harness.store.internal.SkippedChecks;
@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Stores which file calls the nodes of a run with disk faults have made. */
-final class CrashPointRecorder implements Participant {
+final class CrashPointRecorder implements RunParticipant {
     private static final Logger LOG = LoggerFactory.getLogger(CrashPointRecorder.class);
 
     private final RunContext run;

@@ -133,10 +133,12 @@ record FinalReadRounds(
             Next next = before.next(context);
             if (next instanceof Next.Ready ready
                     && ready.thread() == Context.FAULTS
-                    && ready.operation().function().equals(Phases.RECOVER)
+                    && ready.operation().function().equals(PhaseComposer.RECOVER)
                     && mayRepeat(test)) {
                 next = new Next.Ready(
-                        new Operation(Phases.RECOVER, ExpectsFinalState.READS_AGAIN), ready.thread(), ready.rest());
+                        new Operation(PhaseComposer.RECOVER, ExpectsFinalState.READS_AGAIN),
+                        ready.thread(),
+                        ready.rest());
             }
             if (!(next instanceof Next.Done)) {
                 return next.within(rest -> new ObservedGenerator(rest, expected, test, shape));

@@ -4,9 +4,9 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trap.Trap;
-import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.run.internal.restart.SupervisedNode;
-import dev.faultline.harness.run.internal.settings.ExtendLoad;
+import dev.faultline.harness.run.internal.settings.ExtendLoadOption;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.FailedStarts.Failure;
 import dev.faultline.harness.system.NodeLogs;
@@ -58,7 +58,7 @@ final class FirstStart {
                     attempt = 1;
                 } else if (failure.isEmpty()) {
                     run.earlyIncidents.addAll(traps.errors());
-                    if (ExtendLoad.isOn(run.test.options().all())) {
+                    if (ExtendLoadOption.isOn(run.test.options().all())) {
                         run.earlyIncidents.addAll(traps.failures());
                     }
                     return true;
@@ -78,7 +78,7 @@ final class FirstStart {
     }
 
     private List<String> log(Node node) {
-        return NodeLogs.last(field.system(), field.cluster(), node, LogText.LINES_SEARCHED);
+        return NodeLogs.last(field.system(), field.cluster(), node, LogLineClassifier.LINES_SEARCHED);
     }
 
     private boolean runs(Node node) {

@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.Clients;
-import dev.faultline.harness.client.internal.OverdueRequests;
+import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
@@ -21,21 +21,21 @@ import dev.faultline.harness.run.asked.ScriptedWorkload;
 import dev.faultline.harness.run.execution.Execution;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.crashpoints.CrashPointSearch;
 import dev.faultline.harness.run.internal.load.LoadDriver;
-import dev.faultline.harness.run.internal.resolve.TimingOptions;
-import dev.faultline.harness.run.internal.routing.RouteChecks;
-import dev.faultline.harness.run.internal.routing.Router;
-import dev.faultline.harness.run.internal.routing.Routing;
+import dev.faultline.harness.run.internal.resolve.FaultTimingOptions;
+import dev.faultline.harness.run.internal.routing.ClientRouter;
+import dev.faultline.harness.run.internal.routing.RouterHealthPoller;
+import dev.faultline.harness.run.internal.routing.RoutingMode;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.NodeEvent;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.store.internal.SkippedChecks;
-import dev.faultline.harness.store.internal.UnknownNode;
+import dev.faultline.harness.store.internal.UnknownNodePlaceholder;
 import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.internal.ServesOneApplication;
 import dev.faultline.harness.time.Scheduler;
@@ -55,18 +55,18 @@ public final class LoadStage {
 
     private final RunContext run;
     private final Test test;
-    private final List<Participant> participants;
+    private final List<RunParticipant> participants;
     private final Field field;
     private final Cluster cluster;
-    private final ServiceNames names;
+    private final NodeServiceNames names;
     private final Execution execution;
     private final @Nullable LoadDriver driver;
-    private final OverdueRequests overdue = new OverdueRequests();
+    private final TimedOutConnectionHolder overdue = new TimedOutConnectionHolder();
 
     /** @param driver takes the place of the planned load and faults; null for none */
     public LoadStage(
             RunContext run,
-            List<Participant> participants,
+            List<RunParticipant> participants,
             Field field,
             Execution execution,
             @Nullable LoadDriver driver) {
@@ -90,31 +90,32 @@ public final class LoadStage {
     public void drive() throws InterruptedException {
         List<Node> nodes = run.entry(cluster);
         Watch watch = new Watch(field);
-        TestRecords records = TestRecords.about(test, run.provider, cluster);
-        Router router = new Router(nodes, test.shape().clients());
-        Routing routing = Routing.of(test.system(), test.workload(), test.options());
-        RouteChecks checks = new RouteChecks(routing, test.system(), cluster, nodes, router);
+        TestRecordFactory records = TestRecordFactory.about(test, run.provider, cluster);
+        ClientRouter router = new ClientRouter(nodes, test.shape().clients());
+        RoutingMode routing = RoutingMode.of(test.system(), test.workload(), test.options());
+        RouterHealthPoller checks = new RouterHealthPoller(routing, test.system(), cluster, nodes, router);
         Scheduler scheduler = execution.scheduler();
         Json.write(run.folder.test(), records.startedAt(field.clock().wall(), scheduler.origin()));
         test.system().origin().ifPresent(this::store);
         if (test.workload() instanceof ScriptedWorkload<?> scripted) {
             scripted.keep(run.folder.asked(), test.plan());
         }
-        FaultPacing pacing =
-                TimingOptions.pace(test.settings(), test.system(), test.shape().nodes());
+        FaultPacing pacing = FaultTimingOptions.pace(
+                test.settings(), test.system(), test.shape().nodes());
         FaultProcess faults = new FaultProcess(
                 field, watch, this::quorum, test.plan(), test.recoveryTime(), run.folder, scheduler.origin(), pacing);
         connect(faults, scheduler.origin());
-        LoadTiming end = new LoadTiming(test, cluster, faults, run.progress, driver != null || pacing.searchesPoints());
-        List<Node> pinned = routing == Routing.PINNED ? nodes : List.of();
-        UncheckedCloseable closing = () -> participants.forEach(Participant::closeLoad);
+        AdaptiveLoadDuration end = new AdaptiveLoadDuration(
+                test, cluster, faults, run.progress, driver != null || pacing.searchesPoints());
+        List<Node> pinned = routing == RoutingMode.PINNED ? nodes : List.of();
+        UncheckedCloseable closing = () -> participants.forEach(RunParticipant::closeLoad);
         try (checks;
                 overdue;
                 PacedLoad load = PacedLoad.of(test, end, execution.isRealTime(), pinned, run.folder);
                 closing;
                 HistoryRecorder recorder = new HistoryRecorder(
                         run.history, recordedNodes(router), execution.isRealTime(), run.levels::told);
-                LiveCheck live = LiveCheck.of(run, recorder, execution, scheduler);
+                LiveHistoryCheck live = LiveHistoryCheck.of(run, recorder, execution, scheduler);
                 Observing observation = driver == null
                         ? execution.observe(cluster, test.system(), run.folder, scheduler)
                         : Observing.NOTHING;
@@ -123,7 +124,7 @@ public final class LoadStage {
             // A simulated history must not depend on the secrets of other systems that this process has read.
             Recorder counted = end.counting(recordedNodes(router), live);
             Recorder masked = execution.isRealTime()
-                    ? new MaskedErrors(counted, test.workload().answers())
+                    ? new ErrorSecretMasker(counted, test.workload().answers())
                     : counted;
             RoutedClients routed = new RoutedClients(router, test.shape().clients(), masked, clients);
             Interpreter interpreter = new Interpreter(
@@ -167,19 +168,19 @@ public final class LoadStage {
         });
     }
 
-    private void drive(LoadDriver load, Interpreter interpreter, Router router) throws InterruptedException {
+    private void drive(LoadDriver load, Interpreter interpreter, ClientRouter router) throws InterruptedException {
         Generator operations = test.workload().operations(test.clientShape(), test.options());
         LoadDriver.Session session = new LoadDriver.Session(
                 cluster, field.clock(), operations, interpreter::run, router::offer, run::isStopped);
         load.drive(session);
-        session.perform(Phases.ending(test));
+        session.perform(PhaseComposer.ending(test));
     }
 
     private void search(Interpreter interpreter, FaultProcess faults, FaultPacing pacing) throws InterruptedException {
         CrashPointSearch search = new CrashPointSearch(
                 test, field, faults.control(), pacing, run.fileCalls(cluster), run.earlierSearches, run.progress);
         try {
-            interpreter.run(search.start(load -> Phases.after(load, test, search::sent)));
+            interpreter.run(search.start(load -> PhaseComposer.after(load, test, search::sent)));
         } finally {
             search.stop();
         }
@@ -201,14 +202,14 @@ public final class LoadStage {
         }
     }
 
-    private ClientProcess.Factory clients(Router router) {
+    private ClientProcess.Factory clients(ClientRouter router) {
         return (process, thread) -> {
             ClientProcess client = run.connections.open(router.node(thread), thread, test.opTimeout());
-            if (client instanceof OverdueRequests.Source source
+            if (client instanceof TimedOutConnectionHolder.Source source
                     && !test.settings().has(Setting.OP_TIMEOUT)) {
                 source.handOverTo(overdue);
             }
-            for (Participant participant : participants) {
+            for (RunParticipant participant : participants) {
                 client = participant.observe(client);
             }
             return client;
@@ -221,7 +222,7 @@ public final class LoadStage {
             Interpreter interpreter,
             HistoryRecorder recorder,
             FaultProcess faults,
-            LoadTiming end,
+            AdaptiveLoadDuration end,
             boolean stopping) {
         run.progress.running(new Progress.Standing(
                 scheduler.nanos() / 1e9,
@@ -243,7 +244,7 @@ public final class LoadStage {
     }
 
     private void print(FaultsRecord faults) {
-        FaultLines.print(faults, names, run.progress);
+        FaultSummaryPrinter.print(faults, names, run.progress);
         FaultsRecord.Recovery recovery = faults.recovery();
         if (recovery != null && recovery.recoveredAt() != null) {
             long took = (recovery.recoveredAt() - recovery.healedAt()) / 1_000_000;
@@ -263,9 +264,10 @@ public final class LoadStage {
     }
 
     /** The node of each client's operations, unless an application chooses among several. */
-    private IntFunction<String> recordedNodes(Router router) {
+    private IntFunction<String> recordedNodes(ClientRouter router) {
         boolean unknown = test.system() instanceof ServesOneApplication
                 && test.system().topology(cluster.names()).entry().size() > 1;
-        return thread -> unknown ? UnknownNode.NAME : router.node(thread).name();
+        return thread ->
+                unknown ? UnknownNodePlaceholder.NAME : router.node(thread).name();
     }
 }

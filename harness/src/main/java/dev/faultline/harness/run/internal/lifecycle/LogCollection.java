@@ -6,7 +6,7 @@ import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.ApplicationLog;
+import dev.faultline.harness.system.internal.ApplicationExceptionLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +33,7 @@ final class LogCollection {
                 }
             }
         });
-        if (system instanceof ApplicationLog.Source source) {
+        if (system instanceof ApplicationExceptionLog.Source source) {
             try {
                 source.applicationLog().moveTo(folder.serviceLog("application"));
             } catch (IOException e) {

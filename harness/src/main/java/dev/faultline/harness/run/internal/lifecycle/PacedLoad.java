@@ -6,7 +6,7 @@ import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.option.internal.RequestBursts;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.asked.ScriptedWorkload;
-import dev.faultline.harness.run.internal.load.OpenLoop;
+import dev.faultline.harness.run.internal.load.OpenLoopGenerator;
 import dev.faultline.harness.run.internal.steady.AdaptiveRate;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.RunFolder;
@@ -24,7 +24,7 @@ record PacedLoad(Generator operations, @Nullable JsonLines dropped) implements A
     private static final Duration OVERSLEPT = Duration.ofMillis(5);
 
     /** @param nodes the nodes that clients stay with; empty if they move between nodes */
-    static PacedLoad of(Test test, LoadTiming end, boolean realTime, List<Node> nodes, RunFolder folder) {
+    static PacedLoad of(Test test, AdaptiveLoadDuration end, boolean realTime, List<Node> nodes, RunFolder folder) {
         Shape shape = test.clientShape();
         Generator operations = end.operations();
         AdaptiveRate fitted = end.rate();
@@ -42,7 +42,7 @@ record PacedLoad(Generator operations, @Nullable JsonLines dropped) implements A
         }
         JsonLines dropped = new JsonLines(folder.dropped());
         return new PacedLoad(
-                new OpenLoop(
+                new OpenLoopGenerator(
                         operations,
                         shape.pacing().over(shape.timeLimit()),
                         shape.clients(),
@@ -53,7 +53,7 @@ record PacedLoad(Generator operations, @Nullable JsonLines dropped) implements A
 
     private static Generator closedLoop(Generator operations, Shape shape, boolean realTime) {
         return shape.pacing().isConstant()
-                ? Phases.paced(operations, shape.rate(), realTime)
+                ? PhaseComposer.paced(operations, shape.rate(), realTime)
                 : operations.stagger(shape.pacing().over(shape.timeLimit()), slack(realTime));
     }
 
@@ -63,7 +63,7 @@ record PacedLoad(Generator operations, @Nullable JsonLines dropped) implements A
 
     /** When the operation that a client was just given was due; negative if it has no such time. */
     long takeDue(int thread) {
-        return operations instanceof OpenLoop loop ? loop.takeDue(thread) : OpenLoop.NONE;
+        return operations instanceof OpenLoopGenerator loop ? loop.takeDue(thread) : OpenLoopGenerator.NONE;
     }
 
     @Override

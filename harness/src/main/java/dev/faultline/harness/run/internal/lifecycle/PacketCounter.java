@@ -4,9 +4,9 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.DaemonThreads;
-import dev.faultline.harness.net.internal.ProxyRoutes;
-import dev.faultline.harness.net.internal.SystemTraffic;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.net.internal.RoutesThroughProxies;
+import dev.faultline.harness.net.internal.SystemTrafficMeter;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ContainerTraffic;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * a container, as when a test profile selects an embedded database. Its drivers then still send heartbeats, so the
  * count goes on for a moment after the load.
  */
-final class PacketCounter implements Participant {
+final class PacketCounter implements RunParticipant {
     private static final Logger LOG = LoggerFactory.getLogger(PacketCounter.class);
     private static final Duration IDLE_MAX = Duration.ofSeconds(10);
 
@@ -86,7 +86,7 @@ final class PacketCounter implements Participant {
     }
 
     private static Map<String, Long> count(Field field, Node node) {
-        return SystemTraffic.of(field.cluster().network()).orElseThrow().dataPackets(node.name());
+        return SystemTrafficMeter.of(field.cluster().network()).orElseThrow().dataPackets(node.name());
     }
 
     @Override
@@ -101,7 +101,8 @@ final class PacketCounter implements Participant {
             return; // After Ctrl-C, a build tool soon kills this JVM.
         }
         Map<String, Double> idleRates = new ConcurrentHashMap<>();
-        Map<String, Double> means = ContainerTraffic.meanRates(bySource.getOrDefault(SystemTraffic.CLIENTS, List.of()));
+        Map<String, Double> means =
+                ContainerTraffic.meanRates(bySource.getOrDefault(SystemTrafficMeter.CLIENTS, List.of()));
         if (field.system() instanceof HasLeader led) {
             // The test's own queries for the leader come from this JVM, and are no load either.
             var unused = timer.scheduleWithFixedDelay(
@@ -125,7 +126,7 @@ final class PacketCounter implements Participant {
 
     /** An upper bound for heartbeats of any period, since each connection may be about to send one more. */
     private double idleRate(Field field, Node node, double underLoad) {
-        String proxies = ((ProxyRoutes) field.cluster().network())
+        String proxies = ((RoutesThroughProxies) field.cluster().network())
                 .routes(node.name()).stream()
                         .filter(route -> route.peer() == null)
                         .map(route -> "sport = :" + route.listen())
@@ -135,10 +136,10 @@ final class PacketCounter implements Participant {
                 .orThrow()
                 .lines()
                 .count();
-        long before = count(field, node).getOrDefault(SystemTraffic.CLIENTS, 0L);
+        long before = count(field, node).getOrDefault(SystemTrafficMeter.CLIENTS, 0L);
         long began = field.clock().nanos();
         DoubleSupplier bound = () -> 1e9
-                * (count(field, node).getOrDefault(SystemTraffic.CLIENTS, 0L) - before + connections)
+                * (count(field, node).getOrDefault(SystemTrafficMeter.CLIENTS, 0L) - before + connections)
                 / (field.clock().nanos() - began);
         Await.until(
                 field.clock(), IDLE_MAX, Duration.ofMillis(500), () -> CLEAR_FACTOR * bound.getAsDouble() < underLoad);
@@ -147,8 +148,8 @@ final class PacketCounter implements Participant {
 
     private synchronized void write(Map<String, Double> idleRates) {
         Map<String, List<Sample>> fromPeers = new HashMap<>(bySource);
-        fromPeers.remove(SystemTraffic.CLIENTS);
-        new ContainerTraffic(bySource.getOrDefault(SystemTraffic.CLIENTS, List.of()), fromPeers, idleRates)
+        fromPeers.remove(SystemTrafficMeter.CLIENTS);
+        new ContainerTraffic(bySource.getOrDefault(SystemTrafficMeter.CLIENTS, List.of()), fromPeers, idleRates)
                 .write(folder);
     }
 }

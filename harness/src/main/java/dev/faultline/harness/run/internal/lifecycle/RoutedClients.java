@@ -5,7 +5,7 @@ import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.Recorder;
-import dev.faultline.harness.run.internal.routing.Router;
+import dev.faultline.harness.run.internal.routing.ClientRouter;
 import java.util.function.Consumer;
 
 /**
@@ -13,14 +13,14 @@ import java.util.function.Consumer;
  * once, before it is recorded, so the history names the node and the process that really get it.
  */
 final class RoutedClients implements Recorder, Invoker {
-    private final Router router;
+    private final ClientRouter router;
     private final Recorder recorder;
     private final Invoker clients;
 
     /** The latest invocation of each thread, as routed. */
     private final Invocation[] routed;
 
-    RoutedClients(Router router, int threads, Recorder recorder, Invoker clients) {
+    RoutedClients(ClientRouter router, int threads, Recorder recorder, Invoker clients) {
         this.router = router;
         this.recorder = recorder;
         this.clients = clients;
@@ -31,7 +31,7 @@ final class RoutedClients implements Recorder, Invoker {
     public void invoked(Invocation invocation) {
         if (invocation.thread() != Context.FAULTS) {
             routed[invocation.thread()] = router.route(invocation);
-        } else if (invocation.function().equals(Phases.RECOVER)) {
+        } else if (invocation.function().equals(PhaseComposer.RECOVER)) {
             router.pin();
         }
         recorder.invoked(routed(invocation));

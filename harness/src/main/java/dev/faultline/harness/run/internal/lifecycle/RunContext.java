@@ -7,14 +7,14 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.disk.DiskFault;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.connection.ClientConnector;
 import dev.faultline.harness.run.connection.ClientConsistencyLevels;
-import dev.faultline.harness.run.connection.Connections;
 import dev.faultline.harness.run.internal.crashpoints.FileCallCollector;
-import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.settings.InitialNodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class RunContext {
     public final Test test;
     public final Progress progress;
     public final Clock clock;
-    public final Connections connections;
+    public final ClientConnector connections;
     final Provider provider;
     final RunFolder folder;
     final ClientConsistencyLevels levels;
@@ -66,7 +66,7 @@ public final class RunContext {
                 test.workload(),
                 test.options(),
                 test.clientShape().nodes());
-        this.connections = Connections.between(test.workload(), test.system(), test.options(), levels, folder);
+        this.connections = ClientConnector.between(test.workload(), test.system(), test.options(), levels, folder);
     }
 
     /** Asks the run to end early. Any thread may call it. */
@@ -81,7 +81,7 @@ public final class RunContext {
     /** The nodes that clients connect to. */
     public List<Node> entry(Cluster cluster) {
         List<String> names = cluster.names();
-        return NodeNames.ofClients(test.system(), names).stream()
+        return InitialNodeNames.ofClients(test.system(), names).stream()
                 .map(cluster::node)
                 .toList();
     }
@@ -98,8 +98,8 @@ public final class RunContext {
         return fileCalls;
     }
 
-    ServiceNames names(Cluster cluster) {
-        return new ServiceNames(test.system().topology(cluster.names()));
+    NodeServiceNames names(Cluster cluster) {
+        return new NodeServiceNames(test.system().topology(cluster.names()));
     }
 
     long millisSince(long began) {

@@ -10,7 +10,7 @@ import dev.faultline.harness.fault.internal.trap.DiskHelper;
 import dev.faultline.harness.fault.internal.trap.Trap;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.Participant;
+import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts the system on the nodes, waits until it serves, and prepares the workload. */
-public record StartStage(RunContext run, List<Participant> participants) {
+public record StartStage(RunContext run, List<RunParticipant> participants) {
     private static final Logger LOG = LoggerFactory.getLogger(StartStage.class);
 
     /** @throws IllegalStateException if the system does not come up, unless the run was stopped */

@@ -4,7 +4,7 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.internal.LogText;
+import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.run.internal.restart.SupervisedNode;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.NodeLogs;
@@ -134,8 +134,8 @@ final class StartupWait {
 
     private Optional<String> lastLines(Node node) {
         SystemUnderTest system = field.system();
-        return Optional.of(NodeLogs.last(system, field.cluster(), node, LogText.LINES_SEARCHED))
-                .map(lines -> LogText.summary(lines, Excerpts.LOG_LINES))
+        return Optional.of(NodeLogs.last(system, field.cluster(), node, LogLineClassifier.LINES_SEARCHED))
+                .map(lines -> LogLineClassifier.summary(lines, Excerpts.LOG_LINES))
                 .filter(lines -> !lines.isEmpty())
                 .map(lines -> "; the last lines of " + folder.logs(node.name()).resolve(fileName(node)) + ":"
                         + Excerpts.indented(lines));

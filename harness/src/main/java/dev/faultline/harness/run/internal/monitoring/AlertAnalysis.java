@@ -12,10 +12,10 @@ import dev.faultline.harness.store.internal.AlertFigures.Gap;
 import dev.faultline.harness.store.internal.AlertFigures.OfFault;
 import dev.faultline.harness.store.internal.AlertFigures.Raised;
 import dev.faultline.harness.store.internal.AlertPoll;
-import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.FaultEpisode;
+import dev.faultline.harness.store.internal.LoadBurst;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.store.internal.PrometheusRecord;
-import dev.faultline.harness.store.internal.ServiceNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ public final class AlertAnalysis {
     private AlertAnalysis() {}
 
     /** @param end when the clients stopped */
-    public record Load(long end, List<Burst> bursts) {}
+    public record Load(long end, List<LoadBurst> bursts) {}
 
     /**
      * Computes and writes {@code alerts.json}.
@@ -73,7 +73,7 @@ public final class AlertAnalysis {
         }
         gaps.sort(Comparator.comparingLong(Gap::from));
         List<FaultEpisode> episodes =
-                FaultEpisode.of(new ServiceNames(topology).in(faults).faults());
+                FaultEpisode.of(new NodeServiceNames(topology).in(faults).faults());
         long firstFault = FaultEpisode.nextStart(episodes, -1);
         List<String> early = alerts.stream()
                 .filter(alert -> alert.firedBefore(firstFault))

@@ -8,7 +8,7 @@ import dev.faultline.harness.objective.internal.alert.FaultFilter;
 import dev.faultline.harness.objective.internal.alert.RaisesAlert;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
-import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.settings.InitialNodeNames;
 import dev.faultline.harness.store.internal.PrometheusRecord.Plot;
 import dev.faultline.harness.system.Monitoring;
 import dev.faultline.harness.system.Origin;
@@ -46,7 +46,7 @@ public record MonitoringOptions(Monitoring given) {
             List<Objective> objectives) {
         Monitoring monitoring =
                 given.over(system.origin().map(Origin::monitoring).orElse(Monitoring.NONE));
-        List<String> nodes = NodeNames.of(nodeCount);
+        List<String> nodes = InitialNodeNames.of(nodeCount);
         Topology topology = system.topology(nodes);
         List<String> targets = nodes.stream()
                 .flatMap(node -> FaultFilter.namesOf(node, topology).stream())
@@ -59,7 +59,7 @@ public record MonitoringOptions(Monitoring given) {
         // Other services than the nodes are known only when they have started.
         if (topology.members().isEmpty()) {
             monitoring.scrape().stream()
-                    .map(Endpoint::ofScrape)
+                    .map(HttpEndpoint::ofScrape)
                     .forEach(endpoint -> requireAmong("--scrape", "target", endpoint.target(), targets));
         }
         for (AlertObjective objective : onAlerts(objectives)) {
@@ -128,12 +128,12 @@ public record MonitoringOptions(Monitoring given) {
 
     private static void requireWellFormed(Monitoring monitoring) {
         if (!monitoring.prometheus().isEmpty()) {
-            Endpoint.ofPrometheus(monitoring.prometheus());
+            HttpEndpoint.ofPrometheus(monitoring.prometheus());
         }
-        Map<List<Object>, Endpoint> byPath = new HashMap<>();
+        Map<List<Object>, HttpEndpoint> byPath = new HashMap<>();
         for (String text : monitoring.scrape()) {
-            Endpoint endpoint = Endpoint.ofScrape(text);
-            Endpoint other =
+            HttpEndpoint endpoint = HttpEndpoint.ofScrape(text);
+            HttpEndpoint other =
                     byPath.put(List.of(endpoint.job(), endpoint.target(), endpoint.port(), endpoint.path()), endpoint);
             if (other != null && !other.equals(endpoint)) {
                 throw new IllegalArgumentException("--scrape: " + text

@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.monitoring;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.faultline.harness.internal.AdminRequest;
+import dev.faultline.harness.internal.AdminHttpRequest;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.internal.AlertPoll.Active;
 import dev.faultline.harness.store.internal.PrometheusRecord.Rule;
@@ -172,7 +172,7 @@ final class PrometheusApi {
     }
 
     private JsonNode get(String request) throws IOException {
-        AdminRequest http = new AdminRequest(base + request, TIMEOUT);
+        AdminHttpRequest http = new AdminHttpRequest(base + request, TIMEOUT);
         int status = http.status();
         try {
             JsonNode reply = http.json();

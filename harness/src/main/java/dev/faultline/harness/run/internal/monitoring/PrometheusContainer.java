@@ -34,7 +34,7 @@ record PrometheusContainer(String image, List<String> command, Map<String, byte[
                 image,
                 List.of(
                         "socat",
-                        "TCP-LISTEN:" + Endpoint.PROMETHEUS_PORT + ",fork,reuseaddr,nodelay",
+                        "TCP-LISTEN:" + HttpEndpoint.PROMETHEUS_PORT + ",fork,reuseaddr,nodelay",
                         "TCP:" + prometheus.address() + ":" + port + ",nodelay"),
                 Map.of());
     }
@@ -53,7 +53,7 @@ record PrometheusContainer(String image, List<String> command, Map<String, byte[
             files.put(copy, file.content());
         }
         ArrayNode jobs = config.putArray("scrape_configs");
-        monitoring.scrape().forEach(text -> addJob(jobs, Endpoint.ofScrape(text), hosts, system));
+        monitoring.scrape().forEach(text -> addJob(jobs, HttpEndpoint.ofScrape(text), hosts, system));
         files.put(FOLDER + "prometheus.yml", config.toString().getBytes(StandardCharsets.UTF_8));
         return new PrometheusContainer(
                 image,
@@ -71,7 +71,7 @@ record PrometheusContainer(String image, List<String> command, Map<String, byte[
     }
 
     /** Targets are addresses, because the name of a service resolves to all its replicas. */
-    private static void addJob(ArrayNode jobs, Endpoint endpoint, ContainerLookup hosts, String system) {
+    private static void addJob(ArrayNode jobs, HttpEndpoint endpoint, ContainerLookup hosts, String system) {
         String byDefault = endpoint.target().isEmpty() ? system : endpoint.target();
         ObjectNode job =
                 jobs.addObject().put("job_name", "scrape-" + jobs.size()).put("metrics_path", endpoint.path());

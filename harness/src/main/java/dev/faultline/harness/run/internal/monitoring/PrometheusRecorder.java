@@ -11,9 +11,9 @@ import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.AlertFigures.Alert;
 import dev.faultline.harness.store.internal.AlertPoll;
+import dev.faultline.harness.store.internal.AlertRulesWithoutSeries;
 import dev.faultline.harness.store.internal.PrometheusRecord;
-import dev.faultline.harness.store.internal.RulesWithoutSeries;
-import dev.faultline.harness.store.internal.SeriesSample;
+import dev.faultline.harness.store.internal.PrometheusSample;
 import dev.faultline.harness.store.internal.SkippedChecks;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
@@ -55,7 +55,7 @@ final class PrometheusRecorder implements AutoCloseable {
         this.tracker = new AlertTracker(prometheus.record());
         Json.write(PrometheusRecord.in(folder), prometheus.record());
         this.polls = new JsonLines(AlertPoll.in(folder));
-        this.samples = new JsonLines(SeriesSample.in(folder));
+        this.samples = new JsonLines(PrometheusSample.in(folder));
         // The state from before the load shows which alerts are older than a fault at time zero.
         record(prometheus.firstPoll(origin));
         AlertPoller poller = new AlertPoller(prometheus.api(), prometheus.rules(), prometheus.targets(), this::now);
@@ -83,9 +83,9 @@ final class PrometheusRecorder implements AutoCloseable {
                 Map<String, Double> all = prometheus.api().query(expressions.get(plot));
                 Map<String, Double> kept = new TreeMap<>();
                 all.entrySet().stream()
-                        .limit(SeriesSample.SERIES_MAX)
+                        .limit(PrometheusSample.SERIES_MAX)
                         .forEach(series -> kept.put(series.getKey(), series.getValue()));
-                samples.append(List.of(new SeriesSample(at, plot, kept, all.size() - kept.size())));
+                samples.append(List.of(new PrometheusSample(at, plot, kept, all.size() - kept.size())));
             } catch (IOException e) {
                 LOG.debug("{} has no value", expressions.get(plot), e); // The line in the report has a gap.
             }
@@ -130,7 +130,7 @@ final class PrometheusRecorder implements AutoCloseable {
                         .anyMatch(selector -> !stopped.getAsBoolean() && matchedNothing(selector)))
                 .map(PrometheusRecord.Rule::name)
                 .toList();
-        Json.write(RulesWithoutSeries.in(folder), new RulesWithoutSeries(withoutSeries));
+        Json.write(AlertRulesWithoutSeries.in(folder), new AlertRulesWithoutSeries(withoutSeries));
     }
 
     private boolean matchedNothing(String selector) {

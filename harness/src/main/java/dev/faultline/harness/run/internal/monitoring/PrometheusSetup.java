@@ -84,15 +84,15 @@ final class PrometheusSetup {
      */
     Optional<Ready> start(String image, Cluster cluster, SystemUnderTest system, BooleanSupplier stopped) {
         ContainerLookup hosts = new ContainerLookup(cluster, system.topology(cluster.names()));
-        Endpoint endpoint = Endpoint.ofPrometheus(own ? monitoring.prometheus() : "prometheus");
+        HttpEndpoint endpoint = HttpEndpoint.ofPrometheus(own ? monitoring.prometheus() : "prometheus");
         Host host = own ? single(hosts.named(option, endpoint.target())) : null;
         PrometheusContainer container = host == null
                 ? PrometheusContainer.server(image, monitoring, hosts, system.name())
                 : PrometheusContainer.relay(image, host, endpoint.port());
         Guests guests = Guests.of(cluster);
         PrometheusApi api = new PrometheusApi(launch(guests, container), endpoint.path());
-        PrometheusStartup startup =
-                new PrometheusStartup(api, option, clock, () -> requireRunning(guests, container), stopped);
+        PrometheusReadinessWait startup =
+                new PrometheusReadinessWait(api, option, clock, () -> requireRunning(guests, container), stopped);
         List<Target> targets = startup.targets();
         List<RuleState> rules = startup.rules();
         long readyAt = clock.nanos();
@@ -109,7 +109,7 @@ final class PrometheusSetup {
 
     private InetSocketAddress launch(Guests guests, PrometheusContainer container) {
         try {
-            return guests.start(container, Endpoint.PROMETHEUS_PORT);
+            return guests.start(container, HttpEndpoint.PROMETHEUS_PORT);
         } catch (ProviderException e) {
             if (guests.neighbours().contains(container.name())) {
                 requireRunning(guests, container);
@@ -182,8 +182,8 @@ final class PrometheusSetup {
                 + count(alertRules.size(), "alerting rule");
         String node = host == null ? null : host.node();
         long delay = scrapeDelay(targets, rules);
-        warnings.addAll(
-                RuleWarnings.of(new PrometheusRecord(source, node, delay, rules, plots, List.of()), plan, objectives));
+        warnings.addAll(RuleTimingWarnings.of(
+                new PrometheusRecord(source, node, delay, rules, plots, List.of()), plan, objectives));
         return new PrometheusRecord(source, node, delay, rules, plots, warnings);
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param fileNames how the command names a file
  */
 public record CommandPrinter(String program, String classPath, List<String> where, Function<Path, String> fileNames) {
-    List<String> words(Resolver test, Seed seed) {
+    List<String> words(SettingsResolver test, Seed seed) {
         SystemUnderTest system = test.system();
         List<String> words = new ArrayList<>(List.of(program, test.eachFaultOnce() ? "faults" : "run"));
         // A running service is named by its URL alone.

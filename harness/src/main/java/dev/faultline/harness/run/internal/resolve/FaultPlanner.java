@@ -13,8 +13,8 @@ import dev.faultline.harness.fault.network.Cut;
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.internal.TimeLimitException;
-import dev.faultline.harness.run.internal.settings.ExtendLoad;
-import dev.faultline.harness.run.internal.settings.NodeNames;
+import dev.faultline.harness.run.internal.settings.ExtendLoadOption;
+import dev.faultline.harness.run.internal.settings.InitialNodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -40,13 +40,13 @@ public final class FaultPlanner {
 
     private final TestSettings settings;
     private final SystemUnderTest system;
-    private final FaultSelection selection;
+    private final FaultKindResolver selection;
 
     public FaultPlanner(TestSettings settings, SystemUnderTest system, int nodes, ProviderSupport provider) {
         SettingChecks.faultTimes(settings);
         this.settings = settings;
         this.system = system;
-        this.selection = new FaultSelection(settings, system, nodes, provider);
+        this.selection = new FaultKindResolver(settings, system, nodes, provider);
     }
 
     /**
@@ -63,11 +63,11 @@ public final class FaultPlanner {
     /** The faults of the schedule if there is one, and otherwise a mix that the seed draws. */
     public Chosen plan(Seed seed) {
         Duration timeLimit = SettingChecks.time("--time-limit", settings.get(Setting.TIME_LIMIT));
-        TimingOptions.requireSupport(selection);
+        FaultTimingOptions.requireSupport(selection);
         if (!settings.has(Setting.SCHEDULE)) {
             return mixed(timeLimit, seed);
         }
-        FaultPlan plan = new ScheduledFaults(settings.get(Setting.SCHEDULE), selection).plan();
+        FaultPlan plan = new ScheduleFileLoader(settings.get(Setting.SCHEDULE), selection).plan();
         return new Chosen(
                 plan, plan.faults().stream().map(PlanEntry::kind).distinct().toList());
     }
@@ -88,10 +88,10 @@ public final class FaultPlanner {
         }
         FaultPlan plan =
                 FaultPlan.mixOf(shares, aims.plain(), settings.get(Setting.FAULT_INTERVAL), timeLimit, seed, overlap);
-        if (ExtendLoad.isOn(settings.get(Setting.OPTIONS)) || searchesPoints) {
+        if (ExtendLoadOption.isOn(settings.get(Setting.OPTIONS)) || searchesPoints) {
             plan = variants.withEach(plan, shares, aims.plain(), seed);
         }
-        FaultPlan all = TimingOptions.addTo(variants.addTo(plan), selection, seed);
+        FaultPlan all = FaultTimingOptions.addTo(variants.addTo(plan), selection, seed);
         Stream<String> added =
                 all.faults().stream().filter(Scheduled.class::isInstance).map(PlanEntry::kind);
         return new Chosen(
@@ -114,7 +114,7 @@ public final class FaultPlanner {
 
     /** Whatever its shape, a partition of two nodes blocks either one direction or both. */
     private static FaultPlan withoutRepeatedPartitions(FaultPlan plan) {
-        List<String> nodes = NodeNames.of(2);
+        List<String> nodes = InitialNodeNames.of(2);
         Set<Set<Link>> seen = new HashSet<>();
         List<PlanEntry> kept = new ArrayList<>();
         for (PlanEntry entry : plan.faults()) {
@@ -131,7 +131,7 @@ public final class FaultPlanner {
     }
 
     private TargetOptionParser aims(List<String> words) {
-        List<String> nodes = NodeNames.of(selection.nodes());
+        List<String> nodes = InitialNodeNames.of(selection.nodes());
         return new TargetOptionParser(words, system.topology(nodes), nodes);
     }
 

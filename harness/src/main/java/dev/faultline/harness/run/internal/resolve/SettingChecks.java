@@ -10,7 +10,7 @@ import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
-import dev.faultline.harness.run.internal.routing.Routing;
+import dev.faultline.harness.run.internal.routing.RoutingMode;
 import dev.faultline.harness.run.internal.settings.SecretOptions;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -113,7 +113,7 @@ public final class SettingChecks {
     /** The options of the system and the workload, with defaults for those that are not given. */
     public static Options options(Map<String, String> given, SystemUnderTest system, Workload<?> workload) {
         Options resolved = Options.resolve(
-                Routing.withOptionsOf(system, workload, given.keySet()),
+                RoutingMode.withOptionsOf(system, workload, given.keySet()),
                 new SecretOptions(system).read(given, System.getenv()));
         try {
             system.requireConsistent(resolved);

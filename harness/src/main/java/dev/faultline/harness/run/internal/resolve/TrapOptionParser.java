@@ -110,7 +110,7 @@ final class TrapOptionParser {
     }
 
     /** @throws IllegalArgumentException if a run that provokes its traps would have to ignore one of its options */
-    static void requireSearchable(FaultPlan plan, FaultSelection selection) {
+    static void requireSearchable(FaultPlan plan, FaultKindResolver selection) {
         TestSettings settings = selection.settings();
         String subject = OPTION + ": 'everywhere' and 'during' ";
         if (selection.provider().offers(Capability.VIRTUAL_TIME)) {

@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.restart;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Topology.Group;
-import dev.faultline.harness.cluster.internal.HasRestartPolicies;
+import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.net.Link;
@@ -38,7 +38,7 @@ public final class SupervisedNode {
             Duration.ofSeconds(10).toNanos();
 
     private final Field field;
-    private final HasRestartPolicies policies;
+    private final DeclaresRestartPolicies policies;
     private final RunFolder folder;
     private final Node node;
     private final Set<Group> dependencies;
@@ -58,7 +58,7 @@ public final class SupervisedNode {
     private Optional<Process> accepted = Optional.empty();
 
     private SupervisedNode(
-            Field field, HasRestartPolicies policies, RunFolder folder, Node node, Set<Group> dependencies) {
+            Field field, DeclaresRestartPolicies policies, RunFolder folder, Node node, Set<Group> dependencies) {
         this.field = field;
         this.policies = policies;
         this.folder = folder;
@@ -76,7 +76,7 @@ public final class SupervisedNode {
     public static Map<String, SupervisedNode> allOf(Field field, RunFolder folder) {
         Map<String, SupervisedNode> nodes = new TreeMap<>();
         for (Node node : field.cluster().nodes()) {
-            if (field.cluster() instanceof HasRestartPolicies policies && policies.hasRestartPolicy(node)) {
+            if (field.cluster() instanceof DeclaresRestartPolicies policies && policies.hasRestartPolicy(node)) {
                 Set<Group> called =
                         field.system().topology(field.cluster().names()).calledBy(node.name());
                 nodes.put(node.name(), new SupervisedNode(field, policies, folder, node, called));

@@ -1,6 +1,6 @@
 package dev.faultline.harness.run.internal.steady;
 
-import dev.faultline.harness.store.internal.LoadRecord.Attempts;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Attempts;
 
 /** Counts the requests of one kind that one node got. */
 public final class NodeRequestCounts {

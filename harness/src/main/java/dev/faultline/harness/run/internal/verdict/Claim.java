@@ -38,55 +38,55 @@ enum Claim {
                         DataRules::replicasAgree,
                         DataRules::replicasAnswered,
                         DataRules::liveViolationIsConfirmed,
-                        CoverageGaps::skippedChecks,
-                        CoverageGaps::durability);
+                        CoverageGapRules::skippedChecks,
+                        CoverageGapRules::durability);
             case HEALTHY_START -> List.of(Rule.required(HealthyStartRule::check));
             case FAULTS ->
                 List.of(
-                        MissingFaults::check,
-                        MissingFaults::diskWasUsed,
+                        MissingFaultRules::check,
+                        MissingFaultRules::diskWasUsed,
                         Rule.required(FaultRules::tookEffect),
-                        ToleranceRules::refusedFaults,
+                        ToleratedEventRemarks::refusedFaults,
                         FaultRules::metLoad,
                         OwnLoadRules::check,
-                        ApplicationRules::didWork,
-                        ApplicationRules::usedTheContainers,
+                        ApplicationActivityRules::didWork,
+                        ApplicationActivityRules::usedTheContainers,
                         FaultRules::nothingElseHappened,
-                        CoverageGaps::groupsNeverHit,
-                        CoverageGaps::podsNeverReplaced);
+                        CoverageGapRules::groupsNeverHit,
+                        CoverageGapRules::podsNeverReplaced);
             case SERVICE ->
                 List.of(
-                        Rule.required(ServiceRules::keptServing),
-                        ToleranceRules::outagesWithoutQuorum,
-                        ToleranceRules::earlierLossesOfQuorum,
+                        Rule.required(AvailabilityRules::keptServing),
+                        ToleratedEventRemarks::outagesWithoutQuorum,
+                        ToleratedEventRemarks::earlierLossesOfQuorum,
                         FailoverRules::longestWaits,
                         FailoverRules::untested,
-                        UnreachedGroups::check);
+                        UnusedDependencyFinder::check);
             case NO_CRASH ->
                 List.of(
                         Rule.required(CrashRules::noProcessCrashed),
-                        ToleranceRules::restartsByPolicy,
+                        ToleratedEventRemarks::restartsByPolicy,
                         FailedStartRule::check,
                         Rule.required(CrashRules::noLogIsFatal));
             case RECOVERY ->
                 List.of(
-                        Rule.required(ServiceRules::recovered),
-                        Rule.required(ServiceRules::servedAfterFaults),
-                        ServiceAfterFaults::check,
+                        Rule.required(AvailabilityRules::recovered),
+                        Rule.required(AvailabilityRules::servedAfterFaults),
+                        ServiceAfterFaultsRule::check,
                         OwnLoadRules::servedAgain,
-                        ApplicationRules::usedTheContainersAgain,
-                        TierRules::membersAnswerAgain,
+                        ApplicationActivityRules::usedTheContainersAgain,
+                        BrokenTierMemberRule::membersAnswerAgain,
                         FailoverRules::servedBetweenFaults,
-                        MissingFaults::finalRestart);
-            case CHECKS -> List.of(Rule.required(CheckRules::held), CheckRules::failedUnderControl);
+                        MissingFaultRules::finalRestart);
+            case CHECKS -> List.of(Rule.required(NamedCheckRules::held), NamedCheckRules::failedUnderControl);
             case OBJECTIVES ->
                 List.of(
                         DrillRules::overloadEnded,
                         DrillRules::backupRestores,
                         DrillRules::backupIsRecent,
                         Rule.required(DrillRules::objectivesWereMet),
-                        CoverageGaps::silentAlertRules,
-                        CoverageGaps::availability);
+                        CoverageGapRules::silentAlertRules,
+                        CoverageGapRules::availability);
         };
     }
 

@@ -4,8 +4,8 @@ import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.harness.internal.DamagedFileException;
 import dev.faultline.harness.run.internal.verdict.RuleResult.Check;
 import dev.faultline.harness.run.internal.verdict.RuleResult.Doubt;
-import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
-import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecords;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
+import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecordFactory;
 import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.ClaimRecord.State;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ record ClaimResults(Claim claim, List<RuleResult> results) {
                 LOG.error("a rule of the claim {} failed", claim.code(), e);
                 results.add(new Doubt(
                         Cause.RULE_FAILED,
-                        TerminalText.line("Faultline could not check that " + claim.statement() + ": " + e)));
+                        TerminalSanitizer.line("Faultline could not check that " + claim.statement() + ": " + e)));
             }
         }
         State state = state(results).orElse(null);
@@ -63,7 +63,7 @@ record ClaimResults(Claim claim, List<RuleResult> results) {
                 .map(result -> result instanceof Check check
                         ? new Doubt(
                                 check.cause(),
-                                VerdictRecords.reason(check.finding().verdict()))
+                                VerdictRecordFactory.reason(check.finding().verdict()))
                         : (Doubt) result);
     }
 
@@ -74,7 +74,7 @@ record ClaimResults(Claim claim, List<RuleResult> results) {
                         ? phrases.stream().map(String::valueOf)
                         : Stream.empty());
         return Stream.concat(ofCheckers, all(RuleResult.NotChecked.class).map(RuleResult.NotChecked::phrase))
-                .map(TerminalText::line);
+                .map(TerminalSanitizer::line);
     }
 
     ClaimRecord record() {

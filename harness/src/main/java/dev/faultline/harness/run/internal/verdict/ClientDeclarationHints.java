@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Valid;
-import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Cited;
 import dev.faultline.harness.store.VerdictRecord.Violation;
@@ -72,7 +72,7 @@ final class ClientDeclarationHints {
                 .map(one -> "the " + one.function() + " of process " + one.process() + ": " + replies.get(one))
                 .forEach(remarks::add);
         return remarks.stream()
-                .map(sentence -> new RuleResult.Remark(TerminalText.line(sentence), clues.contains(sentence)))
+                .map(sentence -> new RuleResult.Remark(TerminalSanitizer.line(sentence), clues.contains(sentence)))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.objective.figure.RunFigures;
 import dev.faultline.harness.objective.figure.Unit;
-import dev.faultline.harness.objective.internal.Latency;
+import dev.faultline.harness.objective.internal.LatencyMetric;
 import dev.faultline.harness.objective.internal.Metric;
 import dev.faultline.harness.store.MetricsRecord.Outcome;
 import dev.faultline.harness.store.RateFigures;
@@ -136,7 +136,7 @@ record CpuStarvation(long longest, double share) {
 
     /** A single long wait hardly moves a median or a mean. */
     private static boolean isTypical(Metric metric) {
-        return Latency.named(metric.word())
+        return LatencyMetric.named(metric.word())
                 .filter(latency -> latency.percentile() == null || latency.percentile() <= 50)
                 .isPresent();
     }

@@ -36,11 +36,11 @@ final class CrashImageRule {
         }
         results.addAll(RuleResult.evidence(
                 images.distinct(),
-                "acknowledged writes were read back from " + NameList.count(images.distinct(), "crash image")));
+                "acknowledged writes were read back from " + NameListFormat.count(images.distinct(), "crash image")));
         int unchecked = images.coverage().stream().mapToInt(Coverage::possible).sum() - images.distinct();
         if (unchecked > 0) {
             results.add(new RuleResult.NotChecked(
-                    "up to " + NameList.count(unchecked, "more crash image") + " (see crash-images.json)"));
+                    "up to " + NameListFormat.count(unchecked, "more crash image") + " (see crash-images.json)"));
         }
         images.leftOut().forEach(line -> results.add(new RuleResult.NotChecked(line.replaceFirst(": (.*)", " ($1)"))));
         return results;

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.verdict.Finding;
-import dev.faultline.harness.run.internal.verdict.analysis.LogCheck;
+import dev.faultline.harness.run.internal.verdict.analysis.FatalLogCheck;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import dev.faultline.harness.system.HasLogPatterns;
 import java.util.ArrayList;
@@ -22,7 +22,8 @@ final class CrashRules {
         // The last look at the processes is a part of the recovery.
         int watched = run.faults().recovery() == null ? 0 : run.test().nodes().size();
         return RuleResult.evidence(
-                watched, "the processes of " + NameList.count(watched, "node") + " were watched, and none crashed");
+                watched,
+                "the processes of " + NameListFormat.count(watched, "node") + " were watched, and none crashed");
     }
 
     /** The incidents that are failures of the system. A crash-point search reports in this way that the system no longer served. */
@@ -41,7 +42,7 @@ final class CrashRules {
     }
 
     static List<RuleResult> noLogIsFatal(StoredRun run) {
-        Finding logs = LogCheck.judge(
+        Finding logs = FatalLogCheck.judge(
                 run.folder(),
                 run.faults(),
                 common -> run.system() instanceof HasLogPatterns own ? own.logPatterns(common) : common,
@@ -49,12 +50,12 @@ final class CrashRules {
         List<RuleResult> results = new ArrayList<>(List.of(RuleResult.check(logs, Cause.FATAL_LOG, Cause.NO_LOG)));
         results.addAll(RuleResult.doubts(
                 Cause.NO_LOG,
-                LogCheck.missing(run.folder(), run.test(), run.system().logs()).stream()));
+                FatalLogCheck.missing(run.folder(), run.test(), run.system().logs()).stream()));
         long lines = logs.details().get("lines") instanceof Long count ? count : 0;
         results.addAll(
                 lines == 0 && run.system().logs().isEmpty()
                         ? RuleResult.exempt("the system declares no log")
-                        : RuleResult.evidence(lines, "no fatal message in " + NameList.count(lines, "log line")));
+                        : RuleResult.evidence(lines, "no fatal message in " + NameListFormat.count(lines, "log line")));
         return results;
     }
 }

@@ -8,9 +8,9 @@ import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.harness.client.internal.ChecksNoData;
 import dev.faultline.harness.run.internal.verdict.analysis.CorruptReplies;
-import dev.faultline.harness.run.internal.verdict.analysis.EarlyStop;
-import dev.faultline.harness.run.internal.verdict.analysis.FirstErrors;
-import dev.faultline.harness.run.internal.verdict.analysis.SilentReplicas;
+import dev.faultline.harness.run.internal.verdict.analysis.NeverSucceededExplainer;
+import dev.faultline.harness.run.internal.verdict.analysis.StopOnViolation;
+import dev.faultline.harness.run.internal.verdict.analysis.UnansweredFinalReads;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +39,14 @@ final class DataRules {
 
     /** A valid finding counts, because {@code Substance} has made sure that the history could have shown a violation. */
     private static List<RuleResult> evidence(StoredRun run) {
-        if (UnreachedGroups.isProbe(run) || run.workload() instanceof ChecksNoData) {
+        if (UnusedDependencyFinder.isProbe(run) || run.workload() instanceof ChecksNoData) {
             return RuleResult.exempt("the workload reads back no data");
         }
         long ok = run.history().operations().stream().filter(Operation::isOk).count()
                 + run.earlier().succeeded();
         return RuleResult.evidence(
                 ok,
-                NameList.count(ok, "operation") + " succeeded and "
+                NameListFormat.count(ok, "operation") + " succeeded and "
                         + run.workload().checker(run.options()).claim());
     }
 
@@ -62,7 +62,7 @@ final class DataRules {
         boolean failed = Stats.count(history).values().stream()
                 .anyMatch(counts -> counts.ok() == 0 && counts.fail() + counts.info() > 0);
         return List.of(new RuleResult.Check(
-                FirstErrors.addTo(new Stats(kinds).find(history), history),
+                NeverSucceededExplainer.addTo(new Stats(kinds).find(history), history),
                 failed ? Cause.NEVER_SUCCEEDED : Cause.NEVER_SENT));
     }
 
@@ -83,14 +83,14 @@ final class DataRules {
         return List.of(
                 read > 0
                         ? new RuleResult.Evidence(
-                                "acknowledged writes were read back after " + NameList.count(read, "trap"))
+                                "acknowledged writes were read back after " + NameListFormat.count(read, "trap"))
                         : new RuleResult.Doubt(
                                 Cause.NO_EVIDENCE,
                                 "the crash-point search read back no acknowledged write after any trap"));
     }
 
     static List<RuleResult> repliesWereUnderstood(StoredRun run) {
-        return RuleResult.doubts(Cause.UNREAD_REPLIES, UnexplainedErrors.unreadReplies(run.history()).stream());
+        return RuleResult.doubts(Cause.UNREAD_REPLIES, UnexplainedErrorFinder.unreadReplies(run.history()).stream());
     }
 
     static List<RuleResult> noValueIsCorrupt(StoredRun run) {
@@ -109,7 +109,7 @@ final class DataRules {
         return run
                 .workload()
                 .replicas(run.options())
-                .flatMap(replicas -> SilentReplicas.find(replicas, run.history()))
+                .flatMap(replicas -> UnansweredFinalReads.find(replicas, run.history()))
                 .stream()
                 .<RuleResult>map(finding -> new RuleResult.Check(finding, Cause.NO_FINAL_READ))
                 .toList();
@@ -117,7 +117,7 @@ final class DataRules {
 
     /** The live check looks for the violations of the workload's checker and for corrupt values. */
     static List<RuleResult> liveViolationIsConfirmed(StoredRun run) {
-        return EarlyStop.of(run.folder()).stream()
+        return StopOnViolation.of(run.folder()).stream()
                 .flatMap(ending -> {
                     boolean confirmed = run.ofWorkload().verdict() instanceof Invalid
                             || CorruptReplies.find(run.history()).isPresent();

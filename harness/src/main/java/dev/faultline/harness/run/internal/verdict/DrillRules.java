@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.run.internal.backup.BackupVerdict;
-import dev.faultline.harness.run.internal.load.OverloadVerdict;
+import dev.faultline.harness.run.internal.load.OverloadRecoveryVerdict;
 import dev.faultline.harness.store.BackupFigures;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +15,9 @@ final class DrillRules {
     private DrillRules() {}
 
     static List<RuleResult> overloadEnded(StoredRun run) {
-        return run.measuredIfNeeded().map(Measurements::metrics).flatMap(OverloadVerdict::find).stream()
+        return run.measuredIfNeeded().map(Measurements::metrics).flatMap(OverloadRecoveryVerdict::find).stream()
                 .map(finding -> run.behavior().excusesSaturatedMachine() && CpuStarvation.isSevere(run)
-                        ? OverloadVerdict.onStarvedMachine(finding)
+                        ? OverloadRecoveryVerdict.onStarvedMachine(finding)
                         : finding)
                 .flatMap(finding -> Stream.of(
                         RuleResult.check(finding, Cause.STAYED_OVERLOADED, Cause.OVERLOAD_UNDECIDED),
@@ -56,8 +56,8 @@ final class DrillRules {
         return List.of(new RuleResult.Doubt(
                 Cause.BACKUP_LAGS,
                 "the backup lacks the last "
-                        + ToleranceRules.seconds(backup.loss().lag()) + " of the "
-                        + ToleranceRules.seconds(load)
+                        + ToleratedEventRemarks.seconds(backup.loss().lag()) + " of the "
+                        + ToleratedEventRemarks.seconds(load)
                         + " of load before it, and no backup-lag objective allows that"));
     }
 

@@ -10,7 +10,7 @@ import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.FailedStarts.Failure;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class FailedStartRule {
     private FailedStartRule() {}
 
     static List<RuleResult> check(StoredRun run) {
-        ServiceNames names = new ServiceNames(run.test().topology());
+        NodeServiceNames names = new NodeServiceNames(run.test().topology());
         FailedStarts record = FailedStarts.read(run.folder());
         List<Failure> failures = record.nodes();
         if (failures.isEmpty()) {

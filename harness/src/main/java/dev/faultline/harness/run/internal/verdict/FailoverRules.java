@@ -2,8 +2,8 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.LoadRecord.Failover;
-import dev.faultline.harness.store.internal.LoadRecord.Wait;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Failover;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Wait;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -25,7 +25,7 @@ final class FailoverRules {
                     boolean reads = run.load().failovers().get(fault.name()) == Failover.ONLY_READS;
                     String sentence = (reads ? "only reads succeeded during " : "no operation succeeded during ")
                             + title(fault)
-                            + ProgressInFaults.concession(
+                            + ProgressInFaultsRule.concession(
                                     fault.majority(), run.test().topology())
                             + (reads ? "; no write was accepted" : "; no failover completed")
                             + within;
@@ -39,8 +39,8 @@ final class FailoverRules {
                 faults(run, Failover.UNTESTED::equals).map(Window::name).toList();
         return names.isEmpty() || run.test().safetyOnly() || !run.mustServe()
                 ? List.of()
-                : List.of(new RuleResult.NotChecked(
-                        "failover (the quorum accepted no write before the end of " + NameList.some(names) + ")"));
+                : List.of(new RuleResult.NotChecked("failover (the quorum accepted no write before the end of "
+                        + NameListFormat.some(names) + ")"));
     }
 
     /** The next fault may cure such an outage, so the end of the run need not show it. */
@@ -76,7 +76,7 @@ final class FailoverRules {
                 .max(Comparator.comparingLong(Wait::nanos))
                 .stream()
                 .map(wait -> new RuleResult.Excuse("the longest wait for " + effect + wait.fault() + " by "
-                        + ToleranceRules.seconds(wait.nanos())));
+                        + ToleratedEventRemarks.seconds(wait.nanos())));
     }
 
     private static Stream<Window> faults(StoredRun run, Predicate<Failover> outcome) {

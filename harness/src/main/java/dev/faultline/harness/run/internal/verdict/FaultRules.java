@@ -1,13 +1,13 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
-import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecords;
+import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecordFactory;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.CrashPoints;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class FaultRules {
         for (Window window : faults.faults()) {
             if (window.began() >= load.end()) {
                 late.add(window);
-            } else if (!ProgressInFaults.isBrief(window, test) && !load.meets(window)) {
+            } else if (!ProgressInFaultsRule.isBrief(window, test) && !load.meets(window)) {
                 causes.add(new RuleResult.Doubt(
                                 Cause.FAULT_WITHOUT_LOAD,
                                 window.name() + " (" + window.summary()
@@ -84,10 +84,10 @@ final class FaultRules {
                 "faults proved",
                 faults.faults().stream().filter(FaultRules::isProved).count());
         if (run.test().safetyOnly()) {
-            details.put(VerdictRecords.SAFETY_ONLY, true);
+            details.put(VerdictRecordFactory.SAFETY_ONLY, true);
         }
         if (!FailoverRules.longestWaits(run).isEmpty()) {
-            details.put(LoadRecord.WAITED, true);
+            details.put(LoadWaitsRecord.WAITED, true);
         }
         return details;
     }
@@ -100,7 +100,7 @@ final class FaultRules {
                 proved == 0 && run.test().faults().isEmpty()
                         ? RuleResult.exempt("no fault was requested")
                         : RuleResult.evidence(
-                                proved, "measurements proved the effect of " + NameList.count(proved, "fault")));
+                                proved, "measurements proved the effect of " + NameListFormat.count(proved, "fault")));
         for (Window window : faults.faults()) {
             String fault = window.name() + " (" + window.summary() + ")";
             if (!isProved(window) && !faults.excuses(window)) {

@@ -1,9 +1,9 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.harness.run.internal.verdict.analysis.FirstErrors;
+import dev.faultline.harness.run.internal.verdict.analysis.NeverSucceededExplainer;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.LoadRecord.Unhealthy;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Unhealthy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,8 @@ final class HealthyStartRule {
         return earlier > 0
                 ? RuleResult.evidence(
                         earlier,
-                        "the warm-up passed, and " + NameList.count(earlier, "request") + " succeeded early in the run")
+                        "the warm-up passed, and " + NameListFormat.count(earlier, "request")
+                                + " succeeded early in the run")
                 : beforeFirstFault(run);
     }
 
@@ -65,6 +66,6 @@ final class HealthyStartRule {
                 kind.attempts().failed(),
                 kind.attempts().sent(),
                 kind.node() == null ? "" : " on " + kind.node() + ", which served it best",
-                FirstErrors.brief(kind.error()));
+                NeverSucceededExplainer.brief(kind.error()));
     }
 }

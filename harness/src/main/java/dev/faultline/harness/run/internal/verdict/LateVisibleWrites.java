@@ -16,7 +16,7 @@ import dev.faultline.harness.client.internal.ExpectsFinalState.Read;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -125,7 +125,7 @@ final class LateVisibleWrites {
     /** Names an untouched key that no node could read. Some servers answer with an error for a row that they have lost. */
     Optional<String> unreadKey() {
         return unanswered.map(call -> "an acknowledged write may be lost, because every final read of its key failed: "
-                + call.call() + " ended with " + TerminalText.line(String.valueOf(call.error())));
+                + call.call() + " ended with " + TerminalSanitizer.line(String.valueOf(call.error())));
     }
 
     private Round last() {

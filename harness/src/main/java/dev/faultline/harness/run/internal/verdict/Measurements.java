@@ -17,7 +17,7 @@ import dev.faultline.harness.measure.breakdown.PartitionBreakdown;
 import dev.faultline.harness.measure.breakdown.RequestedLevels;
 import dev.faultline.harness.measure.breakdown.TaskTakeovers;
 import dev.faultline.harness.measure.internal.AutoscalerLag;
-import dev.faultline.harness.measure.internal.Downtime;
+import dev.faultline.harness.measure.internal.BasicOutageMetrics;
 import dev.faultline.harness.measure.internal.OfferedLoad;
 import dev.faultline.harness.measure.internal.shard.ShardMeasurement;
 import dev.faultline.harness.objective.Objective;
@@ -30,8 +30,8 @@ import dev.faultline.harness.run.internal.backup.BackupRecord;
 import dev.faultline.harness.run.internal.backup.BackupVerdict;
 import dev.faultline.harness.run.internal.balancing.BalancingAnalysis;
 import dev.faultline.harness.run.internal.monitoring.AlertAnalysis;
-import dev.faultline.harness.run.internal.routing.PinnedClients;
-import dev.faultline.harness.run.internal.routing.Routing;
+import dev.faultline.harness.run.internal.routing.PinnedToStandbyDetector;
+import dev.faultline.harness.run.internal.routing.RoutingMode;
 import dev.faultline.harness.run.internal.verdict.analysis.MeasurementInputs;
 import dev.faultline.harness.run.internal.verdict.analysis.PartitionSideChecks;
 import dev.faultline.harness.store.FaultsRecord;
@@ -45,11 +45,11 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.ScalingFigures;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
-import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.LoadRecord.Wait;
-import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.LoadBurst;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Wait;
+import dev.faultline.harness.store.internal.ReplicaRequestCount;
 import dev.faultline.harness.store.internal.ShardSample;
 import dev.faultline.harness.system.Sharded;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ final class Measurements {
                 .map(starved -> starved.against(
                         byMetrics, new RunFigures(metrics, run.faults().faults()), test))
                 .orElse(byMetrics);
-        Objectives reached = UnreachedGroups.against(unstarved, run);
+        Objectives reached = UnusedDependencyFinder.against(unstarved, run);
         objectives = run.replicas().map(replicas -> replicas.against(reached)).orElse(reached);
         whyUndecided = !reached.equals(unstarved)
                 ? Cause.GROUP_NOT_REACHED
@@ -109,7 +109,7 @@ final class Measurements {
             return ofWhole;
         }
         MetricsRecord without = measure(run.earlier().inWindow(run.history()), waits);
-        Json.write(LoadRecord.metricsWithoutWaits(folder), without);
+        Json.write(LoadWaitsRecord.metricsWithoutWaits(folder), without);
         List<MetricsRecord.Outcome> planned =
                 Objectives.judge(wanted, without, run.faults(), folder).outcomes();
         List<MetricsRecord.Outcome> outcomes = new ArrayList<>(ofWhole.outcomes());
@@ -171,7 +171,7 @@ final class Measurements {
 
     private AlertAnalysis.Load load(@Nullable RateFigures rate) {
         OfferedLoad offer = run.offer();
-        List<Burst> bursts = offer == null || rate == null
+        List<LoadBurst> bursts = offer == null || rate == null
                 ? List.of()
                 : offer.bursts(loadStart()).stream()
                         .map(burst -> burst.untilWorkedOff(rate.overloads()))
@@ -179,7 +179,7 @@ final class Measurements {
         return new AlertAnalysis.Load(new LoadSpan(test, run.history(), run.faults()).end(), bursts);
     }
 
-    static Downtime downtime(StoredRun run) {
+    static BasicOutageMetrics downtime(StoredRun run) {
         History service = run.earlier().inWindow(run.service());
         return Measurement.downtime(
                 service,
@@ -199,7 +199,7 @@ final class Measurements {
                         run.test(),
                         !run.isScripted()
                                 && CrashTrialsRecord.read(run.folder()).isEmpty(),
-                        Routing.of(run.system(), run.workload(), run.options()) != Routing.PINNED,
+                        RoutingMode.of(run.system(), run.workload(), run.options()) != RoutingMode.PINNED,
                         run.earlier().windowFrom(),
                         run.system().slowAfter(),
                         levels,
@@ -237,12 +237,12 @@ final class Measurements {
                 .withDistribution(
                         BalancingAnalysis.of(
                                 test.topology(),
-                                StoredRun.lines(folder.balancing(), RequestCount.class),
+                                StoredRun.lines(folder.balancing(), ReplicaRequestCount.class),
                                 run.faults().faults(),
                                 conditions.limit()),
                         conditions.routed() || !workload.canBeRouted(options) || since > 0
                                 ? null
-                                : PinnedClients.warning(service, workload, faults)
+                                : PinnedToStandbyDetector.warning(service, workload, faults)
                                         .orElse(null));
     }
 

@@ -1,12 +1,12 @@
 package dev.faultline.harness.run.internal.verdict;
 
-import dev.faultline.harness.run.internal.closing.ReturnToService;
+import dev.faultline.harness.run.internal.closing.ReturnToServiceCheck;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.CheckRecord.Phase;
-import dev.faultline.harness.store.internal.LoadRecord.Kind;
-import dev.faultline.harness.store.internal.LoadRecord.State;
+import dev.faultline.harness.store.internal.CheckResultRecord.Phase;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Kind;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Ending;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Load;
 import dev.faultline.harness.store.internal.OwnLoadRecord.Sample;
@@ -30,8 +30,9 @@ final class OwnLoadRules {
         for (Load load : loads) {
             failure(load, run.faults()).ifPresent(how -> results.add(failed(load, how)));
             Kind replies = load.replies();
-            for (String node :
-                    replies == null ? List.<String>of() : new ReturnToService(List.of(replies)).untested(replies)) {
+            for (String node : replies == null
+                    ? List.<String>of()
+                    : new ReturnToServiceCheck(List.of(replies)).untested(replies)) {
                 results.add(new RuleResult.NotChecked(
                         name(load) + " on " + node + " after the recovery (too few replies)"));
             }
@@ -42,7 +43,7 @@ final class OwnLoadRules {
         // Once a workload writes too, a check may turn true without the user's load.
         if (run.checks().stream()
                 .flatMap(check -> check.turnedTrue().stream())
-                .noneMatch(phase -> phase == Phase.WARM_UP || UnreachedGroups.isProbe(run))) {
+                .noneMatch(phase -> phase == Phase.WARM_UP || UnusedDependencyFinder.isProbe(run))) {
             results.add(new RuleResult.Doubt(
                     Cause.LOAD_WITHOUT_EFFECT,
                     "nothing shows that your load did any work: it turned no sometimes check from false to true"));
@@ -69,8 +70,9 @@ final class OwnLoadRules {
 
     private static List<RuleResult> servedAgain(StoredRun run, Load load) {
         Kind stored = load.replies();
-        Kind replies =
-                stored == null ? null : ReturnToService.decide(List.of(stored)).get(0);
+        Kind replies = stored == null
+                ? null
+                : ReturnToServiceCheck.decide(List.of(stored)).get(0);
         if (replies == null ? load.ending() == Ending.NOT_SERVED : replies.state() != State.SERVED) {
             String from =
                     replies == null || replies.nodes().isEmpty() ? "" : " from " + String.join(" ", replies.nodes());

@@ -1,7 +1,7 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.harness.run.internal.verdict.ProgressInFaults.Demand;
+import dev.faultline.harness.run.internal.verdict.ProgressInFaultsRule.Demand;
 import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.TestRecord;
@@ -40,7 +40,7 @@ final class ProgressInOverlaps {
                 .filter(FaultEpisode::overlaps)
                 .flatMap(episode -> episode.segments().stream())
                 .toList();
-        this.failover = Math.max(failover.toNanos(), ProgressInFaults.briefNanos(test));
+        this.failover = Math.max(failover.toNanos(), ProgressInFaultsRule.briefNanos(test));
         this.topology = test.topology();
         this.loadEnd = (long) (test.timeLimitSeconds() * 1e9);
     }
@@ -71,15 +71,16 @@ final class ProgressInOverlaps {
 
     private Optional<Demand> own(Segment segment) {
         long from = provedFrom(segment);
-        long to = active(segment).stream().mapToLong(ProgressInFaults::end).reduce(segment.end(), Math::min);
+        long to = active(segment).stream().mapToLong(ProgressInFaultsRule::end).reduce(segment.end(), Math::min);
         if (from >= loadEnd || Math.min(to, loadEnd) - from < failover) {
             return Optional.empty();
         }
         String faults = active(segment).stream()
                 .map(fault -> fault.name() + " (" + fault.summary() + ")")
                 .collect(Collectors.joining(" and "));
-        String during =
-                faults + range(from, Math.min(to, loadEnd)) + ProgressInFaults.concession(segment.majority(), topology);
+        String during = faults
+                + range(from, Math.min(to, loadEnd))
+                + ProgressInFaultsRule.concession(segment.majority(), topology);
         return Optional.of(new Demand(
                 from, to, segment.majority(), during, segment.faults().get(0)));
     }
@@ -112,7 +113,7 @@ final class ProgressInOverlaps {
 
     /** Until all its faults have taken effect, some operation always succeeds. */
     private long provedFrom(Segment segment) {
-        return active(segment).stream().mapToLong(ProgressInFaults::start).reduce(segment.from(), Math::max);
+        return active(segment).stream().mapToLong(ProgressInFaultsRule::start).reduce(segment.from(), Math::max);
     }
 
     private List<Window> active(Segment segment) {

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import dev.faultline.checkers.history.History;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.TestRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -17,10 +17,10 @@ interface ProgressRule {
     Duration USUAL_FAILOVER = Duration.ofSeconds(3);
 
     /** @param failover the time that the system may need for a failover */
-    static ProgressRule of(TestRecord test, FaultsRecord faults, Duration failover, LoadRecord load) {
+    static ProgressRule of(TestRecord test, FaultsRecord faults, Duration failover, LoadWaitsRecord load) {
         return test.safetyOnly()
-                ? new ProgressInGaps(test, faults)
-                : new ProgressInFaults(test, faults, failover, load);
+                ? new ProgressBetweenFaultsRule(test, faults)
+                : new ProgressInFaultsRule(test, faults, failover, load);
     }
 
     /** The names of the stretches in which an operation of this history succeeded. */

@@ -13,25 +13,25 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
 import dev.faultline.harness.client.internal.ReadsBack;
 import dev.faultline.harness.measure.history.ReplyCategory;
-import dev.faultline.harness.measure.internal.Downtime;
+import dev.faultline.harness.measure.internal.BasicOutageMetrics;
 import dev.faultline.harness.measure.internal.OfferedLoad;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
-import dev.faultline.harness.run.internal.verdict.analysis.HistoryWindow;
+import dev.faultline.harness.run.internal.verdict.analysis.LongHistoryWindow;
 import dev.faultline.harness.run.internal.verdict.analysis.MeasurementInputs;
 import dev.faultline.harness.run.internal.verdict.analysis.OperationsBeforeWindow;
-import dev.faultline.harness.run.internal.verdict.analysis.ReplicaVerdict;
-import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.ReplicaDivergenceVerdict;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
 import dev.faultline.harness.store.internal.RestartCounts;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -57,9 +57,9 @@ public final class StoredRun {
     private final Options options;
     private final RunFolder folder;
     private final TestRecord testRecord;
-    private final LoadRecord load;
+    private final LoadWaitsRecord load;
     private final OwnLoadRecord ownLoad;
-    private final List<CheckHistory> checks;
+    private final List<NamedCheckResults> checks;
     private final TestRecord test;
     private final FaultsRecord faults;
     private final OperationsBeforeWindow earlier;
@@ -67,10 +67,10 @@ public final class StoredRun {
     private final History service;
     private final Optional<LateVisibleWrites> late;
     private final Finding ofWorkload;
-    private final Optional<ReplicaVerdict> replicas;
+    private final Optional<ReplicaDivergenceVerdict> replicas;
     private final boolean inMemory;
     private @Nullable Measurements measured;
-    private @Nullable Downtime downtime;
+    private @Nullable BasicOutageMetrics downtime;
 
     /**
      * Reads a run and checks its history with the workload's checker.
@@ -101,9 +101,9 @@ public final class StoredRun {
         this.options = options;
         this.folder = folder;
         testRecord = Json.read(folder.test(), TestRecord.class);
-        load = LoadRecord.read(folder);
+        load = LoadWaitsRecord.read(folder);
         ownLoad = OwnLoadRecord.read(folder);
-        checks = CheckHistory.of(CheckRecord.read(folder));
+        checks = NamedCheckResults.of(CheckResultRecord.read(folder));
         test = load.extend(testRecord);
         faults = Files.exists(folder.faults())
                 ? RestartCounts.read(folder).addCrashesTo(Json.read(folder.faults(), FaultsRecord.class), test.system())
@@ -123,7 +123,7 @@ public final class StoredRun {
         Finding found = unlessCutShort(checkHistory());
         ofWorkload =
                 late.map(data -> data.revise(found, workload.checker(options))).orElse(found);
-        replicas = workload.replicas(options).flatMap(compared -> ReplicaVerdict.of(compared, history, test));
+        replicas = workload.replicas(options).flatMap(compared -> ReplicaDivergenceVerdict.of(compared, history, test));
     }
 
     /** A checker that throws must not hide what the other claims show. */
@@ -136,7 +136,7 @@ public final class StoredRun {
             return new Finding(
                     checker.name(),
                     Unknown.Kind.UNREADABLE.because(
-                            TerminalText.line("the checker " + checker.name() + " failed: " + e)),
+                            TerminalSanitizer.line("the checker " + checker.name() + " failed: " + e)),
                     Map.of());
         }
     }
@@ -175,7 +175,7 @@ public final class StoredRun {
         Files.deleteIfExists(folder.window().history());
         ProgressRule rule = progress();
         return !hasDrillOrObjective()
-                ? new HistoryWindow(workload.checker(options), faults, part -> rule.served(service(part)))
+                ? new LongHistoryWindow(workload.checker(options), faults, part -> rule.served(service(part)))
                         .cut(folder, windowBytes)
                 : Optional.empty();
     }
@@ -210,18 +210,18 @@ public final class StoredRun {
         return ownLoad;
     }
 
-    List<CheckHistory> checks() {
+    List<NamedCheckResults> checks() {
         return checks;
     }
 
     /** Whether only named checks look at the data. */
     boolean reliesOnChecks() {
-        return UnreachedGroups.isProbe(this)
-                && checks.stream().anyMatch(check -> check.when() != CheckRecord.When.SOMETIMES && check.held());
+        return UnusedDependencyFinder.isProbe(this)
+                && checks.stream().anyMatch(check -> check.when() != CheckResultRecord.When.SOMETIMES && check.held());
     }
 
     /** How the load ended. */
-    LoadRecord load() {
+    LoadWaitsRecord load() {
         return load;
     }
 
@@ -291,7 +291,7 @@ public final class StoredRun {
     }
 
     /** Empty unless the final reads of the replicas differ. */
-    Optional<ReplicaVerdict> replicas() {
+    Optional<ReplicaDivergenceVerdict> replicas() {
         return replicas;
     }
 
@@ -303,7 +303,7 @@ public final class StoredRun {
         return inMemory && !hasDrillOrObjective() ? Optional.empty() : Optional.of(measured());
     }
 
-    Downtime downtime() {
+    BasicOutageMetrics downtime() {
         if (downtime == null) {
             downtime = Measurements.downtime(this);
         }

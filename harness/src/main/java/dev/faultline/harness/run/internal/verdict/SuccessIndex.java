@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.internal.BinarySearch;
 import dev.faultline.harness.store.FaultsRecord;
-import dev.faultline.harness.store.internal.UnknownNode;
+import dev.faultline.harness.store.internal.UnknownNodePlaceholder;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class SuccessIndex {
     /** How many operations began and succeeded during a fault, on a node of the majority that it left. */
     public static long during(History history, FaultsRecord.Window fault) {
         return new SuccessIndex(history)
-                .within(ProgressInFaults.start(fault), ProgressInFaults.end(fault), fault.majority())
+                .within(ProgressInFaultsRule.start(fault), ProgressInFaultsRule.end(fault), fault.majority())
                 .count();
     }
 
@@ -50,6 +50,6 @@ public final class SuccessIndex {
     Stream<Operation> within(long from, long to, Collection<String> nodes) {
         return completed(from, to)
                 .filter(operation -> operation.invokedAt() >= from)
-                .filter(operation -> UnknownNode.is(operation.node()) || nodes.contains(operation.node()));
+                .filter(operation -> UnknownNodePlaceholder.is(operation.node()) || nodes.contains(operation.node()));
     }
 }

@@ -13,7 +13,7 @@ import dev.faultline.harness.store.ClaimRecord.State;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
-import dev.faultline.harness.store.internal.CheckRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.Symptoms;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ public final class VerdictResults {
 
     /** After the workload's own, {@code verdict.json} lists these findings first. The first violation among them explains an INVALID. */
     private static final List<String> FIRST_FINDINGS =
-            List.of(CheckRecord.FINDING, FailedStartRule.NAME, "stats", "logs", PROOF);
+            List.of(CheckResultRecord.FINDING, FailedStartRule.NAME, "stats", "logs", PROOF);
 
     private final List<ClaimResults> claims;
     private final Judgement judgement;

@@ -2,9 +2,9 @@ package dev.faultline.harness.run.internal.assertions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
-import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord.When;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class AntithesisOutputParserTest {
             """.formatted(type, mustHit, hit, condition);
     }
 
-    private static List<CheckRecord> read(AssertionSettings settings, String... lines) {
+    private static List<CheckResultRecord> read(AssertionSettings settings, String... lines) {
         AntithesisOutputParser output = new AntithesisOutputParser(settings, 100);
         List.of(lines).forEach(output::add);
         return output.results();
@@ -68,7 +68,7 @@ class AntithesisOutputParserTest {
     @Test
     void the_earliest_failure_is_kept_whatever_follows_it() {
         assertThat(read(PLAIN, FAILURE.replace(" 150 ", " 900 "), FAILURE, PASS, "damaged"))
-                .startsWith(CheckRecord.reported(
+                .startsWith(CheckResultRecord.reported(
                         "x", When.ALWAYS, Outcome.FALSE, 50L, "in app-2 at pay.go:7, with {\"order\":43}"));
     }
 

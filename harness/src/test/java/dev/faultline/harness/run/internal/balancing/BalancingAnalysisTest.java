@@ -9,7 +9,7 @@ import dev.faultline.harness.store.BalancingFigures.Outage;
 import dev.faultline.harness.store.BalancingFigures.Replica;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.RequestCount;
+import dev.faultline.harness.store.internal.ReplicaRequestCount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Times are in steps of 0.1 s. The load lasts 200 steps, and n3 is down from step 50 to step 110. */
 @SuppressWarnings("deprecation") // The short constructors of earlier releases must keep working.
 class BalancingAnalysisTest {
-    private static final long STEP = RequestCount.STEP_NANOS;
+    private static final long STEP = ReplicaRequestCount.STEP_NANOS;
     private static final Topology TOPOLOGY = new Topology(
             List.of(),
             List.of(
@@ -54,13 +54,13 @@ class BalancingAnalysisTest {
 
     @Test
     void trafficToAReplicaThatRefusesEndsWhenOnlyTheHealthChecksAreLeft() {
-        List<RequestCount> counts = new ArrayList<>();
+        List<ReplicaRequestCount> counts = new ArrayList<>();
         for (int step = 0; step < 200; step++) {
-            counts.add(new RequestCount(step * STEP, "n2", 3, 1, 0));
+            counts.add(new ReplicaRequestCount(step * STEP, "n2", 3, 1, 0));
             counts.add(
                     step < 50
-                            ? new RequestCount(step * STEP, "n3", 3, 1, 0)
-                            : new RequestCount(step * STEP, "n3", 0, 0, step < 80 ? 4 : 1));
+                            ? new ReplicaRequestCount(step * STEP, "n3", 3, 1, 0)
+                            : new ReplicaRequestCount(step * STEP, "n3", 0, 0, step < 80 ? 4 : 1));
         }
 
         assertThat(BalancingAnalysis.of(TOPOLOGY, counts, List.of(kill(110)), 200 * STEP)
@@ -134,10 +134,10 @@ class BalancingAnalysisTest {
 
     private static List<BalancingFigures> measure(
             IntUnaryOperator n2, IntUnaryOperator n3, int unopened, List<Window> faults) {
-        List<RequestCount> counts = new ArrayList<>();
+        List<ReplicaRequestCount> counts = new ArrayList<>();
         for (int step = -10; step < 210; step++) {
-            counts.add(new RequestCount(step * STEP, "n2", n2.applyAsInt(step), 1, 0));
-            counts.add(new RequestCount(step * STEP, "n3", n3.applyAsInt(step), 1, unopened));
+            counts.add(new ReplicaRequestCount(step * STEP, "n2", n2.applyAsInt(step), 1, 0));
+            counts.add(new ReplicaRequestCount(step * STEP, "n3", n3.applyAsInt(step), 1, unopened));
         }
         return BalancingAnalysis.of(TOPOLOGY, counts, faults, 200 * STEP);
     }

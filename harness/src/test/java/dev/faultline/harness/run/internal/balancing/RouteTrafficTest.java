@@ -2,8 +2,8 @@ package dev.faultline.harness.run.internal.balancing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.store.internal.MemberAnswers.Route;
-import dev.faultline.harness.store.internal.MemberAnswers.Tally;
+import dev.faultline.harness.store.internal.MemberHttpReplies.Route;
+import dev.faultline.harness.store.internal.MemberHttpReplies.Tally;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

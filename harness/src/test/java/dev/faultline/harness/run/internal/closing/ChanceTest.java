@@ -13,9 +13,9 @@ import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Generators;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.run.internal.steady.LoadWatch;
-import dev.faultline.harness.run.internal.steady.SteadyState;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.run.internal.steady.LoadEvidenceMonitor;
+import dev.faultline.harness.run.internal.steady.SteadyStateDetector;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.time.Duration;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -104,9 +104,9 @@ class ChanceTest {
     /** The fault is due after 3 s. All requests fail for a second after its heal, and the closing load follows at once. */
     private static boolean passes(Load load, double before, Errors after) {
         Duration limit = Duration.ofNanos(Math.min(60 * SECOND, REQUESTS_MAX * load.step));
-        SteadyState steady = new SteadyState(0.1, limit, load.nodes);
-        LoadWatch watch = new LoadWatch(new Idle(), steady, false, null);
-        ClientTally tally = new ClientTally(watch, Set.of(), limit, load.nodes, Set::of);
+        SteadyStateDetector steady = new SteadyStateDetector(0.1, limit, load.nodes);
+        LoadEvidenceMonitor watch = new LoadEvidenceMonitor(new Idle(), steady, false, null);
+        PostHealOperationCounter tally = new PostHealOperationCounter(watch, Set.of(), limit, load.nodes, Set::of);
         long now = 0;
         for (; now < 3 * SECOND || !watch.isWarm(now - 3 * SECOND); now += load.step) {
             Operation operation = load.at(now, (node, kind) -> before);
@@ -124,6 +124,6 @@ class ChanceTest {
             now += load.step;
         } while (now - healed < limit.toNanos()
                 && !tally.awaited(now - healed < 1.5 * SECOND).isEmpty());
-        return tally.kinds().stream().noneMatch(kind -> kind.state() == LoadRecord.State.NOT_SERVED);
+        return tally.kinds().stream().noneMatch(kind -> kind.state() == LoadWaitsRecord.State.NOT_SERVED);
     }
 }

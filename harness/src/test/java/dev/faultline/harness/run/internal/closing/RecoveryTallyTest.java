@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.closing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.store.internal.LoadRecord.State;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;

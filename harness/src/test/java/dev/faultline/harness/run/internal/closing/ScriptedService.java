@@ -4,10 +4,10 @@ import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.run.internal.legacy.HalfShareRecoveryTally;
-import dev.faultline.harness.run.internal.steady.LoadWatch;
-import dev.faultline.harness.run.internal.steady.SteadyState;
-import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.LoadRecord.State;
+import dev.faultline.harness.run.internal.steady.LoadEvidenceMonitor;
+import dev.faultline.harness.run.internal.steady.SteadyStateDetector;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +27,7 @@ final class ScriptedService {
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(20);
     private static final int TURNS_MAX = 300;
 
-    private final LoadWatch watch;
+    private final LoadEvidenceMonitor watch;
     private final RecoveryTally tally;
     private long now;
     private long firstFault = Long.MAX_VALUE;
@@ -36,10 +36,11 @@ final class ScriptedService {
     /** Runs the 100 turns before the first fault. */
     ScriptedService(boolean oldRules, String before) {
         List<String> nodes = expand(before);
-        watch = new LoadWatch(new ChanceTest.Idle(), new SteadyState(0.1, RECOVERY_TIME, nodes.size()), false, null);
+        watch = new LoadEvidenceMonitor(
+                new ChanceTest.Idle(), new SteadyStateDetector(0.1, RECOVERY_TIME, nodes.size()), false, null);
         tally = oldRules
                 ? new HalfShareRecoveryTally(Set.of(), RECOVERY_TIME)
-                : new ClientTally(watch, Set.of(), RECOVERY_TIME, nodes.size(), Set::of);
+                : new PostHealOperationCounter(watch, Set.of(), RECOVERY_TIME, nodes.size(), Set::of);
         IntStream.range(0, 100).forEach(turn -> send(nodes, turn));
         firstFault = now;
         watch.steady().end(now);
@@ -67,7 +68,10 @@ final class ScriptedService {
             }
             send(nodes, turn);
         }
-        return tally.kinds().stream().map(LoadRecord.Kind::state).findFirst().orElse(State.NOT_SENT);
+        return tally.kinds().stream()
+                .map(LoadWaitsRecord.Kind::state)
+                .findFirst()
+                .orElse(State.NOT_SENT);
     }
 
     private void send(List<String> nodes, int turn) {

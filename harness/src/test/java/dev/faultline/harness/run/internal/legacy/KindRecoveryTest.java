@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.history.ProcessId;
-import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.LoadRecord.State;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ class KindRecoveryTest {
                 ProcessId.client(0), "write", 1, null, Outcome.INFO, 0, 1, 0, each.toNanos(), null, "timeout");
         IntStream.range(0, 50).forEach(any -> kind.add("n1", call, true, false, false));
         IntStream.range(0, failures).forEach(any -> kind.add("n2", call, false, false, false));
-        return kind.record("write", LoadRecord.Attempts.NONE).state();
+        return kind.record("write", LoadWaitsRecord.Attempts.NONE).state();
     }
 
     @Test

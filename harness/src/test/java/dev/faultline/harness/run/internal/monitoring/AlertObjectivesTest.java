@@ -9,7 +9,7 @@ import dev.faultline.harness.run.internal.monitoring.Scenario.Span;
 import dev.faultline.harness.run.internal.monitoring.Scenario.Truth;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.OpenLoopFigures.Overload;
-import dev.faultline.harness.store.internal.Burst;
+import dev.faultline.harness.store.internal.LoadBurst;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +41,7 @@ class AlertObjectivesTest {
         expect("alert:kill=Down<2.5s", "invalid", "F2 (kill n1) lasted 10.00 s and did not raise Down within 2.50 s");
         expect("alert:kill=Down<2.9s", "unknown", "too close to the bound");
         expect(SILENT, "valid", "silent from 1.00 s after the recovery from F1");
-        assertThat(AlertLines.of(run.figures()))
+        assertThat(AlertSummaryPrinter.of(run.figures()))
                 .map(line -> line.substring(13))
                 .containsExactly(
                         "Other{instance=\"x\"} fired before any fault, and is ignored",
@@ -227,12 +227,12 @@ class AlertObjectivesTest {
 
     @Test
     void a_burst_lasts_until_goodput_is_back() {
-        Burst burst = new Burst("", 10, 20);
+        LoadBurst burst = new LoadBurst("", 10, 20);
 
         assertThat(burst.untilWorkedOff(List.of(new Overload("", true, 10, 20, 90, Overload.RECOVERED, 7L, ""))))
-                .isEqualTo(new Burst("", 10, 27));
+                .isEqualTo(new LoadBurst("", 10, 27));
         assertThat(burst.untilWorkedOff(List.of(new Overload("", true, 10, 20, 90, Overload.METASTABLE, 7L, ""))))
-                .isEqualTo(new Burst("", 10, 90));
+                .isEqualTo(new LoadBurst("", 10, 90));
         assertThat(burst.untilWorkedOff(List.of(new Overload("", true, 30, 40, 90, Overload.RECOVERED, 7L, ""))))
                 .isEqualTo(burst);
     }

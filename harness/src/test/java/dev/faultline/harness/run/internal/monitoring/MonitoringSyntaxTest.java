@@ -43,13 +43,13 @@ class MonitoringSyntaxTest {
 
     @Test
     void the_query_of_an_endpoint_becomes_its_parameters() {
-        assertThat(Endpoint.ofScrape("consul=8500/v1/agent/metrics?format=prometheus&m[]=a%26b&m[]=c=d&all"))
-                .isEqualTo(new Endpoint(
+        assertThat(HttpEndpoint.ofScrape("consul=8500/v1/agent/metrics?format=prometheus&m[]=a%26b&m[]=c=d&all"))
+                .isEqualTo(new HttpEndpoint(
                         "consul",
                         "",
                         8500,
                         "/v1/agent/metrics",
                         Map.of("format", List.of("prometheus"), "m[]", List.of("a&b", "c=d"), "all", List.of(""))));
-        assertThat(Endpoint.ofScrape("8500?a=b").path()).isEqualTo("/metrics");
+        assertThat(HttpEndpoint.ofScrape("8500?a=b").path()).isEqualTo("/metrics");
     }
 }

@@ -11,7 +11,7 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertPoll;
-import dev.faultline.harness.store.internal.Burst;
+import dev.faultline.harness.store.internal.LoadBurst;
 import dev.faultline.harness.store.internal.PrometheusRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class Scenario {
     record Truth(String name, String instance, Span active, double fires) {}
 
     final List<Window> faults = new ArrayList<>();
-    final List<Burst> bursts = new ArrayList<>();
+    final List<LoadBurst> bursts = new ArrayList<>();
     final List<Truth> alerts = new ArrayList<>();
     Span unreachable = new Span(0, 0);
     Span unpolled = new Span(0, 0);
@@ -75,7 +75,7 @@ final class Scenario {
     }
 
     Scenario burst(double from, double to) {
-        bursts.add(new Burst("the burst", nanos(from), nanos(to)));
+        bursts.add(new LoadBurst("the burst", nanos(from), nanos(to)));
         return this;
     }
 

@@ -2,7 +2,7 @@ package dev.faultline.harness.run.internal.steady;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,8 @@ class AdaptiveRateTest {
 
     @Test
     void the_commands_that_repeat_the_run_get_the_lowered_rate() {
-        LoadRecord load = new LoadRecord(null, List.of(), null, List.of(), List.of(), Map.of(), 50.0, List.of());
+        LoadWaitsRecord load =
+                new LoadWaitsRecord(null, List.of(), null, List.of(), List.of(), Map.of(), 50.0, List.of());
         assertThat(load.withChosenRate("faultline run --seed 7")).isEqualTo("faultline run --rate 50 --seed 7");
         assertThat(load.withChosenRate("mvn test -Dfaultline.seed=7"))
                 .isEqualTo("mvn test -Dfaultline.rate=50 -Dfaultline.seed=7");

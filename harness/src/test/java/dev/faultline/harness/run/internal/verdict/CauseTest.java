@@ -81,7 +81,7 @@ class CauseTest {
 
         VerdictRecord verdict = new RecordedRun(
                         Recorded.test(), Recorded.healthy().history(), Recorded.faults(), new Undecided(kind))
-                .apply(run -> VerdictFiles.writeVerdict(run, new StagedCluster(3).clock, 0));
+                .apply(run -> VerdictWriter.writeVerdict(run, new StagedCluster(3).clock, 0));
         assertThat(verdict.causes()).extracting(VerdictRecord.Reason::code).containsExactly(code);
         assertThat(verdict.advice())
                 .contains("what to do (" + code + "): " + Cause.of(kind).remedy());
@@ -91,7 +91,7 @@ class CauseTest {
     void a_checker_that_throws_leaves_only_the_data_unshown() {
         VerdictRecord verdict = new RecordedRun(
                         Recorded.test(), Recorded.healthy().history(), Recorded.faults(), new Undecided(null))
-                .apply(run -> VerdictFiles.writeVerdict(run, new StagedCluster(3).clock, 0));
+                .apply(run -> VerdictWriter.writeVerdict(run, new StagedCluster(3).clock, 0));
 
         assertThat(verdict.causes()).extracting(VerdictRecord.Reason::claim).containsExactly("data");
         assertThat(verdict.sentence()).contains("NullPointerException");

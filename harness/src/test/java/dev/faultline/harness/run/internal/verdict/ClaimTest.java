@@ -14,10 +14,10 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.internal.CpuWait;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.LoadRecord.Wait;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Wait;
 import dev.faultline.harness.store.internal.OwnLoadRecord;
-import dev.faultline.harness.store.internal.VerdictLines;
+import dev.faultline.harness.store.internal.VerdictDetailLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -218,7 +218,7 @@ class ClaimTest {
                 + "2026-11-22T12:00:04Z ERROR lost the connection\n"
                 + "2026-11-22T12:00:05Z top-up: timeout exceeded\n".repeat(20);
 
-        assertThat(VerdictLines.leads(
+        assertThat(VerdictDetailLines.leads(
                         run.probe().log(log).lacks(5).read(0, 25_000, 5).verdict(directory)))
                 .containsExactly(
                         "best clue: add requests kept succeeding while db had no running member during F1, so they may not reach db",
@@ -265,7 +265,7 @@ class ClaimTest {
         run.load("waits", List.of(new Wait(fault, false, 0, SECOND)));
 
         assertThat(run.verdict(directory).findings().stream()
-                        .anyMatch(found -> found.details().containsKey(LoadRecord.WAITED)))
+                        .anyMatch(found -> found.details().containsKey(LoadWaitsRecord.WAITED)))
                 .isEqualTo(stored);
     }
 

@@ -34,10 +34,10 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.internal.AlertPoll;
+import dev.faultline.harness.store.internal.AlertRulesWithoutSeries;
 import dev.faultline.harness.store.internal.CpuWait;
 import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.RestartCounts;
-import dev.faultline.harness.store.internal.RulesWithoutSeries;
 import dev.faultline.harness.store.internal.SkippedChecks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -368,7 +368,7 @@ class DisclosureTest {
                 .map(name -> new PrometheusRecord.Rule(name, true, "up", 0, nanos(1000)))
                 .toList();
         Json.write(PrometheusRecord.in(folder), new PrometheusRecord("", null, 0, rules, List.of(), List.of()));
-        Json.write(RulesWithoutSeries.in(folder), new RulesWithoutSeries(List.of("Errors")));
+        Json.write(AlertRulesWithoutSeries.in(folder), new AlertRulesWithoutSeries(List.of("Errors")));
         try (JsonLines polls = new JsonLines(AlertPoll.in(folder))) {
             List<AlertPoll.Active> down = List.of(new AlertPoll.Active("Down", Map.of(), true));
             polls.append(List.of(new AlertPoll(nanos(4000), nanos(4000), null, down, List.of(), List.of())));

@@ -29,7 +29,7 @@ import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import dev.faultline.harness.system.PaperSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -209,7 +209,7 @@ final class EditedRun {
     }
 
     VerdictRecord verdict(Path directory) throws IOException {
-        return VerdictFiles.write(store(directory), new StagedCluster(3).clock, 0);
+        return VerdictWriter.write(store(directory), new StagedCluster(3).clock, 0);
     }
 
     StoredRun store(Path directory) throws IOException {
@@ -228,7 +228,7 @@ final class EditedRun {
         ObjectNode fields = (ObjectNode) JSON.readTree(folder.test().toFile());
         test.forEach(fields::putPOJO);
         JSON.writeValue(folder.test().toFile(), fields);
-        JSON.convertValue(load, LoadRecord.class).write(folder);
+        JSON.convertValue(load, LoadWaitsRecord.class).write(folder);
         Json.write(folder.faults(), Recorded.faults(faults.toArray(Window[]::new)));
         HistoryWriter.write(history.history(), folder.history());
         for (String node : Recorded.NODES) {

@@ -28,12 +28,12 @@ record RecordedRun(TestRecord test, History history, FaultsRecord faults, Worklo
     /** The rules on faults and on service during them. */
     private static final List<Rule> MEANINGFUL = List.of(
             HealthyStartRule::check,
-            MissingFaults::check,
+            MissingFaultRules::check,
             FaultRules::tookEffect,
-            ServiceRules::keptServing,
+            AvailabilityRules::keptServing,
             FaultRules::nothingElseHappened,
             CrashRules::noProcessCrashed,
-            ServiceRules::recovered);
+            AvailabilityRules::recovered);
 
     RecordedRun(TestRecord test, History history, FaultsRecord faults) {
         this(test, history, faults, new AnyOperations("registers", false));

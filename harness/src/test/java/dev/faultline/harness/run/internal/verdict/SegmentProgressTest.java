@@ -10,7 +10,7 @@ import dev.faultline.harness.store.FaultsRecord.Segment;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.internal.FaultEpisode;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class SegmentProgressTest {
 
     private static List<String> causes(KnownFaults faults, Recorded recorded, Duration failover) {
         FaultsRecord record = new FaultsRecord(faults.windows(), Recorded.RECOVERY, List.of());
-        ProgressRule rule = ProgressRule.of(Recorded.lasting(60, "kill"), record, failover, LoadRecord.NONE);
+        ProgressRule rule = ProgressRule.of(Recorded.lasting(60, "kill"), record, failover, LoadWaitsRecord.NONE);
         return rule.results(rule.served(recorded.history())).stream()
                 .filter(RuleResult.Doubt.class::isInstance)
                 .map(doubt -> ((RuleResult.Doubt) doubt).sentence())

@@ -19,14 +19,14 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.AlertPoll;
-import dev.faultline.harness.store.internal.Burst;
 import dev.faultline.harness.store.internal.FailedStarts;
-import dev.faultline.harness.store.internal.LoadRecord;
-import dev.faultline.harness.store.internal.LoadRecord.Attempts;
-import dev.faultline.harness.store.internal.LoadRecord.Kind;
-import dev.faultline.harness.store.internal.LoadRecord.State;
-import dev.faultline.harness.store.internal.LoadRecord.Unhealthy;
-import dev.faultline.harness.store.internal.LoadRecord.Wait;
+import dev.faultline.harness.store.internal.LoadBurst;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Attempts;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Kind;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Unhealthy;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Wait;
 import dev.faultline.harness.store.internal.PrometheusRecord;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import java.io.IOException;
@@ -87,7 +87,7 @@ class SingleFlawTest {
                 .verdict(directory);
 
         assertThat(AlertFigures.read(new RunFolder(directory)).orElseThrow().bursts())
-                .map(Burst::began)
+                .map(LoadBurst::began)
                 .containsExactly(nanos(8100));
     }
 
@@ -179,7 +179,10 @@ class SingleFlawTest {
         return Stream.of(
                 row("an unhealthy start", "unknown unhealthy-start", run -> run.load("unhealthy", unhealthy)),
                 row("a missing fault", "unknown fault-missing", run -> run.load("missingFaults", List.of("pause"))),
-                row("no final restart", OUTAGE, run -> run.load("missingFaults", List.of(LoadRecord.FINAL_RESTART))),
+                row(
+                        "no final restart",
+                        OUTAGE,
+                        run -> run.load("missingFaults", List.of(LoadWaitsRecord.FINAL_RESTART))),
                 row(
                         "a gap that begins when the load ends",
                         idle,

@@ -3,10 +3,10 @@ package dev.faultline.harness.run.internal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
-import dev.faultline.harness.store.internal.CheckRecord.Phase;
-import dev.faultline.harness.store.internal.CheckRecord.When;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
+import dev.faultline.harness.store.internal.CheckResultRecord.Phase;
+import dev.faultline.harness.store.internal.CheckResultRecord.When;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,16 +31,16 @@ class UnansweredChecksTest {
             int silent, int all, long second, String expected, String release, @TempDir Path directory)
             throws IOException {
         long at = second * 1_000_000_000;
-        List<CheckRecord> records = new ArrayList<>();
+        List<CheckResultRecord> records = new ArrayList<>();
         for (int i = 0; i <= all; i++) {
             Outcome outcome = i < silent ? Outcome.NO_ANSWER : Outcome.TRUE;
-            records.add(new CheckRecord(
+            records.add(new CheckResultRecord(
                     "stock", When.ALWAYS, i < all ? Phase.LOAD : Phase.FINAL, outcome, at, at, "", List.of()));
         }
 
         VerdictRecord verdict = new EditedRun()
                 .test("faultline", release)
-                .file(folder -> CheckRecord.append(folder, records))
+                .file(folder -> CheckResultRecord.append(folder, records))
                 .verdict(directory);
 
         assertThat(verdict.verdict()).isEqualTo(expected);

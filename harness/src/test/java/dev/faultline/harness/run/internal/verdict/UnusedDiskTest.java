@@ -34,7 +34,7 @@ class UnusedDiskTest {
 
     private static List<RuleResult> results(Window fault, Consumer<RunFolder> points) {
         return new RecordedRun(Recorded.test(fault.kind()), Recorded.healthy().history(), Recorded.faults(fault))
-                .apply(points, MissingFaults::diskWasUsed);
+                .apply(points, MissingFaultRules::diskWasUsed);
     }
 
     @Test

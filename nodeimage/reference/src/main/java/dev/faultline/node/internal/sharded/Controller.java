@@ -9,19 +9,19 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * The leader of the controller's group. It serves the shard map, and carries out the {@link Balancer}'s changes, one at a
+ * The leader of the controller's group. It serves the shard map, and carries out the {@link ShardChangePlanner}'s changes, one at a
  * time. Every step is idempotent, so a new leader repeats the steps of the change that its predecessor left unfinished.
  */
 final class Controller implements RaftGroupReplica.Service {
 
     private final LeaderTerm term;
-    private final ControllerLog log;
-    private final Balancer balancer;
+    private final ControllerStateMachine log;
+    private final ShardChangePlanner balancer;
 
-    Controller(LeaderTerm term, ControllerLog log, ShardedOptions options) {
+    Controller(LeaderTerm term, ControllerStateMachine log, ShardedOptions options) {
         this.term = term;
         this.log = log;
-        balancer = new Balancer(term, log::map, this::change, options);
+        balancer = new ShardChangePlanner(term, log::map, this::change, options);
     }
 
     @Override
@@ -39,7 +39,7 @@ final class Controller implements RaftGroupReplica.Service {
         term.log(new Request.PlanChange(change), planned -> carryOut(log.plan().orElseThrow(), then));
     }
 
-    private void carryOut(ControllerLog.Plan plan, Runnable then) {
+    private void carryOut(ControllerStateMachine.Plan plan, Runnable then) {
         long version = plan.next().version();
         Runnable finish = () -> term.log(new Request.FinishChange(), finished -> then.run());
         Runnable publishAndFinish = () -> publish(plan, finish);
@@ -56,7 +56,7 @@ final class Controller implements RaftGroupReplica.Service {
     }
 
     /** The source stops serving before the target starts, and keeps its copy until the new map is published. */
-    private void move(ControllerLog.Plan plan, ShardMap.Move move, Runnable then) {
+    private void move(ControllerStateMachine.Plan plan, ShardMap.Move move, Runnable then) {
         long version = plan.next().version();
         int source = move.shard().group();
         Range range = move.shard().range();
@@ -74,7 +74,7 @@ final class Controller implements RaftGroupReplica.Service {
         });
     }
 
-    private void publish(ControllerLog.Plan plan, Runnable then) {
+    private void publish(ControllerStateMachine.Plan plan, Runnable then) {
         term.log(new Request.PublishMap(), published -> {
             String kind = plan.change().getClass().getSimpleName().toLowerCase(Locale.ROOT);
             term.env().tell(new Env.Event("reshards", kind + " leads to " + plan.next(), 0, 0));

@@ -30,13 +30,13 @@ final class Coordinator implements RaftGroupReplica.Service {
     private static final long END_DELAY_NANOS = 200 * ShardedOptions.MILLI;
 
     private final LeaderTerm term;
-    private final CoordinatorLog log;
+    private final CoordinatorStateMachine log;
     private final Router router;
     private final ShardedOptions options;
     private final Map<Long, Consumer<Answer>> waiting = new HashMap<>();
     private final List<Long> ended = new ArrayList<>();
 
-    Coordinator(LeaderTerm term, CoordinatorLog log, Router router, ShardedOptions options) {
+    Coordinator(LeaderTerm term, CoordinatorStateMachine log, Router router, ShardedOptions options) {
         this.term = term;
         this.log = log;
         this.router = router;
@@ -77,7 +77,7 @@ final class Coordinator implements RaftGroupReplica.Service {
 
     private Protocol protocol(Request.Begin begin) {
         if (begin instanceof Request.BeginSaga saga) {
-            return new Saga(this, term, router, saga, options);
+            return new SagaOrchestrator(this, term, router, saga, options);
         }
         Request.BeginTransaction transaction = (Request.BeginTransaction) begin;
         return switch (options.commit()) {

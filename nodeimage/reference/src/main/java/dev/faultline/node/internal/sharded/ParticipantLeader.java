@@ -20,11 +20,11 @@ final class ParticipantLeader implements RaftGroupReplica.Service {
     private record BlockedRead(TransactionPart part, List<Long> awaited, Consumer<Answer> reply) {}
 
     private final LeaderTerm term;
-    private final Participant participant;
+    private final ParticipantState participant;
     private final ShardedOptions options;
     private final Map<Long, BlockedRead> blocked = new LinkedHashMap<>();
 
-    ParticipantLeader(LeaderTerm term, Participant participant, ShardedOptions options) {
+    ParticipantLeader(LeaderTerm term, ParticipantState participant, ShardedOptions options) {
         this.term = term;
         this.participant = participant;
         this.options = options;

@@ -23,7 +23,7 @@ final class ShardedNode {
     private final ShardedOptions options;
     private final Map<Integer, RaftGroupReplica<?>> groups = new LinkedHashMap<>();
     private final List<RaftGroupReplica<ParticipantLeader>> dataGroups = new ArrayList<>();
-    private final ControllerLog controllerLog;
+    private final ControllerStateMachine controllerLog;
     private final LeaderRpc calls;
     private final Router router;
 
@@ -33,12 +33,12 @@ final class ShardedNode {
         this.options = options;
         calls = new LeaderRpc(env, List.copyOf(nodes.keySet()), this::leader, frame -> receive(env.self(), frame));
         router = new Router(env, options);
-        controllerLog = new ControllerLog(options.initialMap());
+        controllerLog = new ControllerStateMachine(options.initialMap());
         join(RaftGroupReplica.CONTROLLER, controllerLog, term -> new Controller(term, controllerLog, options));
-        CoordinatorLog log = new CoordinatorLog();
+        CoordinatorStateMachine log = new CoordinatorStateMachine();
         join(RaftGroupReplica.COORDINATOR, log, term -> new Coordinator(term, log, router, options));
         for (int group : options.dataGroups()) {
-            Participant participant = new Participant(group, options);
+            ParticipantState participant = new ParticipantState(group, options);
             join(group, participant, term -> new ParticipantLeader(term, participant, options))
                     .ifPresent(dataGroups::add);
         }

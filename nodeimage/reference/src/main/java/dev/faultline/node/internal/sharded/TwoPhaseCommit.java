@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
- * The coordinator's side of two-phase commit (Gray 1978). {@link Participant} is the other side. A participant that has
+ * The coordinator's side of two-phase commit (Gray 1978). {@link ParticipantState} is the other side. A participant that has
  * voted yes keeps its locks until it hears the decision, so it blocks for as long as there is no coordinator.
  */
 class TwoPhaseCommit implements Coordinator.Protocol {

@@ -5,9 +5,9 @@
  *
  * <pre>
  * Group        State machine                                 Service
- * data         Participant, with Shards, Locks, SagaSteps    ParticipantLeader
- * coordinator  CoordinatorLog                                Coordinator
- * controller   ControllerLog                                 Controller, with Balancer
+ * data         Participant, with Shards, Locks, SagaParticipant    ParticipantLeader
+ * coordinator  CoordinatorStateMachine                                Coordinator
+ * controller   ControllerStateMachine                                 Controller, with Balancer
  * </pre>
  *
  * A transaction across groups takes these steps under two-phase commit:
@@ -24,7 +24,7 @@
  * </pre>
  *
  * A vote never waits for a lock, so there are no deadlocks. {@code ThreePhaseCommit} adds the pre-commit phase, and its
- * participants run {@code TerminationProtocol} after a timeout. {@code Saga} and {@code SagaSteps} act and compensate. A
+ * participants run {@code TerminationProtocol} after a timeout. {@code SagaOrchestrator} and {@code SagaParticipant} act and compensate. A
  * saga is never undone once its last step has run, and its steps do not update the secondary index.
  *
  * <p>The controller logs one change of the map at a time. {@code Controller.move} freezes a shard, waits for its prepared

@@ -55,9 +55,9 @@ class PlacementTest {
     private static ShardMap rebalanced(ShardMap start, int moves) {
         ShardMap map = start;
         for (int i = 0; i < moves; i++) {
-            map = map.after(Balancer.nextMove(map).orElseThrow(), 0);
+            map = map.after(ShardChangePlanner.nextMove(map).orElseThrow(), 0);
         }
-        assertThat(Balancer.nextMove(map)).isEmpty();
+        assertThat(ShardChangePlanner.nextMove(map)).isEmpty();
         return map;
     }
 

@@ -14,7 +14,7 @@ import dev.faultline.checkers.sanity.Likeness;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.cli.internal.check.GenerateCommand;
-import dev.faultline.cli.internal.check.HistoryFiles;
+import dev.faultline.cli.internal.check.HistoryFileFinder;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class BenchCheckers {
     private final Budget budget;
     private final int repeat;
     private final List<Map<String, Object>> rows;
-    private @Nullable Porcupine porcupine;
+    private @Nullable PorcupineRunner porcupine;
 
     /** @param rows receives each line of the table as data */
     BenchCheckers(Duration limit, Budget budget, int repeat, List<Map<String, Object>> rows) {
@@ -73,7 +73,7 @@ final class BenchCheckers {
 
     private void buildPeer(Path folder) throws InterruptedException {
         try {
-            porcupine = Porcupine.build(folder);
+            porcupine = PorcupineRunner.build(folder);
         } catch (IOException e) {
             System.err.println("Porcupine is skipped: " + e.getMessage());
         }
@@ -101,7 +101,7 @@ final class BenchCheckers {
                 repeat,
                 () -> other.map(checker -> checker.check(history).word())
                         .orElseGet(() -> check(model, keyed, one.explained(), history, algorithm)));
-        Porcupine.Times theirs = porcupine == null || other.isPresent()
+        PorcupineRunner.Times theirs = porcupine == null || other.isPresent()
                 ? null
                 : porcupine.time(one.history().object(), keyed, history, limit, repeat);
         print(new BenchRow(
@@ -141,7 +141,7 @@ final class BenchCheckers {
     private void recorded(Path folder) throws IOException, InterruptedException {
         List<History> registers = new ArrayList<>();
         double registersMillis = 0;
-        for (Path file : HistoryFiles.inside(folder)) {
+        for (Path file : HistoryFileFinder.inside(folder)) {
             long began = clock.nanos();
             History history = History.read(file);
             double loadMillis = (clock.nanos() - began) / 1e6;
@@ -171,7 +171,7 @@ final class BenchCheckers {
             double cold = 0;
             double median = 0;
             for (History history : all) {
-                Porcupine.Times one = porcupine.time("cas-register", false, history, limit, repeat);
+                PorcupineRunner.Times one = porcupine.time("cas-register", false, history, limit, repeat);
                 cold += one == null ? 0 : one.check().coldMillis();
                 median += one == null ? 0 : one.check().medianMillis();
             }

@@ -201,7 +201,7 @@ public final class BenchCommand implements Callable<Integer> {
             return new BenchHttp(limit).run();
         }
         if (benchmark == Benchmark.FAULTS) {
-            return new BenchFaults(system, limit).run();
+            return new BenchFaultOverhead(system, limit).run();
         }
         if (benchmark == Benchmark.SIMULATION) {
             return new BenchSimulation().run(matching(SimulationCase.table(), SimulationCase::name));

@@ -49,7 +49,7 @@ final class BenchHttp {
         Path wrk = program("wrk");
         Path server = program("nginx");
         try (TemporaryFolder folder = TemporaryFolder.create("bench-http");
-                Nginx nginx = Nginx.start(server, folder.path())) {
+                NginxProcess nginx = NginxProcess.start(server, folder.path())) {
             System.out.printf(
                     "wrk (one thread) and Faultline take turns of %d s, each with %d connections to one nginx process.%n"
                             + "Faultline runs the probe workload and writes the history.%n%n",

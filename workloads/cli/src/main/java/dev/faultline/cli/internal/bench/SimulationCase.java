@@ -42,7 +42,7 @@ record SimulationCase(String name, Simulation simulation) {
             cases.add(sharded(workload, 3));
             cases.add(sharded(workload, 5));
         }
-        cases.add(new SimulationCase("gossip 100 nodes", new SimulatedGossip()));
+        cases.add(new SimulationCase("gossip 100 nodes", new GossipBenchCase()));
         return cases;
     }
 
@@ -51,7 +51,7 @@ record SimulationCase(String name, Simulation simulation) {
         List<String> faults = Words.list(FAULTS + ",membership");
         return new SimulationCase(
                 system + " " + workload + variant,
-                new SimulatedTest(system, workload, test -> options.apply(test.faults(faults))));
+                new LoadedClusterBenchCase(system, workload, test -> options.apply(test.faults(faults))));
     }
 
     /** Its nodes cannot join or leave, but its groups do. */
@@ -59,6 +59,7 @@ record SimulationCase(String name, Simulation simulation) {
         UnaryOperator<TestBuilder> settings =
                 test -> test.nodes(nodes).faults(Words.list(FAULTS)).option("resharding", "all");
         return new SimulationCase(
-                "sharded " + workload + " " + nodes + " nodes", new SimulatedTest("sharded", workload, settings));
+                "sharded " + workload + " " + nodes + " nodes",
+                new LoadedClusterBenchCase("sharded", workload, settings));
     }
 }

@@ -2,16 +2,16 @@ package dev.faultline.cli.internal.check;
 
 import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.checkers.history.Spelling;
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.checkers.linear.Algorithm;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.options.Aliases;
 import dev.faultline.cli.internal.options.ConsistencyOption;
 import dev.faultline.cli.internal.options.SparkMasterOption;
+import dev.faultline.cli.internal.options.WorkloadModelAliases;
 import dev.faultline.harness.option.Amounts;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -268,9 +268,9 @@ public final class CheckCommand implements Callable<Integer> {
     private int checkAll() throws IOException, InterruptedException {
         FileCheck check = fileCheck();
         if (model == null) {
-            HistoryFiles.requireNoRun(files);
+            HistoryFileFinder.requireNoRun(files);
         }
-        List<Path> histories = HistoryFiles.of(files);
+        List<Path> histories = HistoryFileFinder.of(files);
         ExplanationFiles explanations = explain == null ? null : ExplanationFiles.in(explain, histories);
         if (machines.isGiven()) {
             return new DistributedCheck(this, check, explanations).judge(histories);
@@ -322,7 +322,7 @@ public final class CheckCommand implements Callable<Integer> {
     ModelCheck modelCheck() {
         Map<String, String> others = ConsistencyOption.merged(options, isGiven(CONSISTENCY) ? consistency : null);
         ModelCheck.Builder builder = ModelCheck.builder()
-                .model(model == null ? null : Aliases.model(model))
+                .model(model == null ? null : WorkloadModelAliases.model(model))
                 .consistency(others.remove(ConsistencyOption.KEY))
                 .algorithm(algorithm)
                 .keyBy(keys())
@@ -360,7 +360,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private Set<String> ignored() {
-        return Set.copyOf(OptionValues.list(ignore));
+        return Set.copyOf(OptionValueParser.list(ignore));
     }
 
     /** A time limit replaces the default step limit, which gives the same verdict on every machine. */

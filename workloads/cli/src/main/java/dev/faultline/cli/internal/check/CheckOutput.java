@@ -4,7 +4,7 @@ import dev.faultline.checkers.history.HistoryFormatException;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.ci.internal.TestCase.Status;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.store.VerdictKind;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -52,9 +52,9 @@ public record CheckOutput(
             }
             return ExitCode.of(checked.finding().verdict().word());
         } catch (HistoryFormatException e) {
-            return print(BrokenFile.of(file, e));
+            return print(UnreadableFile.of(file, e));
         } catch (IOException e) {
-            return print(BrokenFile.of(file, e));
+            return print(UnreadableFile.of(file, e));
         }
     }
 
@@ -74,14 +74,14 @@ public record CheckOutput(
                 (checked.parseMillis() + checked.checkMillis()) / 1e3);
     }
 
-    private int print(BrokenFile broken) throws IOException {
+    private int print(UnreadableFile broken) throws IOException {
         if (cases != null) {
             cases.accept(TestCase.of(broken.file().toString(), Status.ERROR, broken.message()));
         }
         if (asJson) {
             out.println(broken.json());
         } else {
-            err.println(TerminalText.line(broken.message()));
+            err.println(TerminalSanitizer.line(broken.message()));
         }
         return ExitCode.BAD_ARGUMENTS;
     }

@@ -11,7 +11,7 @@ import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Witness;
-import dev.faultline.harness.run.internal.verdict.analysis.TerminalText;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,8 +96,8 @@ public record CheckedFile(
         long tenths = Math.round(10 * (parseMillis + checkMillis)); // String.format would load locale data first
         return file + "  " + finding.verdict().word() + "  " + operations + " operations  "
                 + (finding.verdict() instanceof Valid ? succeeded + " succeeded  " : "") + "checked in " + tenths / 10
-                + "." + tenths % 10 + " ms" + (cause == null ? "" : "  " + TerminalText.line(cut(cause)))
-                + (hint == null ? "" : "  hint: " + TerminalText.line(hint));
+                + "." + tenths % 10 + " ms" + (cause == null ? "" : "  " + TerminalSanitizer.line(cut(cause)))
+                + (hint == null ? "" : "  hint: " + TerminalSanitizer.line(hint));
     }
 
     /** A copy with the totals of the whole history, of which this result covers a part. */
@@ -195,7 +195,7 @@ public record CheckedFile(
         if (finding.details().containsKey("result")) {
             row.put("result", finding.details().get("result"));
         }
-        return JsonLine.of(row);
+        return JsonVerdictWriter.of(row);
     }
 
     /**
@@ -251,7 +251,7 @@ public record CheckedFile(
             lines.add("ignored fields: " + listed(ignoredFields)
                     + "; if one of them matters, map it with --field MEANING=NAME");
         }
-        lines.replaceAll(TerminalText::line);
+        lines.replaceAll(TerminalSanitizer::line);
         return lines;
     }
 

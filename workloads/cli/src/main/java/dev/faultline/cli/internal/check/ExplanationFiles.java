@@ -4,7 +4,7 @@ import static dev.faultline.harness.internal.JsonMappers.JSON;
 
 import dev.faultline.checkers.explain.Explanation;
 import dev.faultline.checkers.explain.ExplanationPage;
-import dev.faultline.checkers.explain.internal.Pictures;
+import dev.faultline.checkers.explain.internal.PictureSelector;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.verdict.Witness;
@@ -63,7 +63,7 @@ final class ExplanationFiles {
         Explanation explanation = check.explain(checked);
         String name = name(checked.file());
         String page = explanation == null
-                ? Pictures.page(
+                ? PictureSelector.page(
                         checked.file().toString(),
                         witness,
                         checked.history().operations(),

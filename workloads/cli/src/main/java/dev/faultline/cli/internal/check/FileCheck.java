@@ -120,7 +120,7 @@ public final class FileCheck implements CheckOutput.Checking {
                 history = read;
                 parsed = clock.nanos();
                 return result(runChecker(read));
-            } catch (LimitedInput.Ended e) {
+            } catch (BudgetedInputStream.Ended e) {
                 verdict = new Unknown(String.valueOf(e.getMessage()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -161,7 +161,7 @@ public final class FileCheck implements CheckOutput.Checking {
         }
 
         private History read() throws IOException {
-            try (InputStream in = new LimitedInput(
+            try (InputStream in = new BudgetedInputStream(
                     Files.newInputStream(events), this::isLate, memory == null ? Long.MAX_VALUE : memory)) {
                 return History.read(in, file.toString(), Files.size(events), ignored, spelling);
             }
@@ -193,7 +193,7 @@ public final class FileCheck implements CheckOutput.Checking {
     }
 
     private PreparedCheck prepare(Path file, History read) throws IOException {
-        MaelstromRun run = detectsModel ? MaelstromRun.of(file) : null;
+        MaelstromWorkloadDetector run = detectsModel ? MaelstromWorkloadDetector.of(file) : null;
         return run == null ? modelCheck.prepare(read) : modelCheck.prepareMaelstrom(read, run.workload(), run.levels());
     }
 
@@ -207,7 +207,7 @@ public final class FileCheck implements CheckOutput.Checking {
         if (checked.prepared() == null) {
             return null;
         }
-        FileHints hints = new FileHints(checked.prepared(), ignored, limit);
+        UsageMistakeFinder hints = new UsageMistakeFinder(checked.prepared(), ignored, limit);
         hints.requireSameKeys(checked);
         return hints.hint(checked);
     }

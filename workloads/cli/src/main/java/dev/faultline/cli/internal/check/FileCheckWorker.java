@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.check;
 
 import dev.faultline.ci.internal.TestCase;
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.machines.Packed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import java.util.function.Function;
 /** Checks a whole file on a remote worker, and returns the captured output. */
 final class FileCheckWorker implements Function<byte[], byte[]> {
     FileCheckWorker() {
-        Logging.quiet();
+        FileLoggingSetup.quiet();
     }
 
     /**

@@ -3,9 +3,9 @@ package dev.faultline.cli.internal.check;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.HistoryFormatException;
 import dev.faultline.checkers.history.Operation;
-import dev.faultline.checkers.internal.EmptyReads;
+import dev.faultline.checkers.internal.AllReadsEmptyDetector;
 import dev.faultline.checkers.model.Model;
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.machines.Packed;
 import dev.faultline.split.SplitHistory;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** Checks one group of a split history on a remote worker. */
 final class GroupCheckWorker implements BiFunction<byte[], List<byte[]>, byte[]> {
     GroupCheckWorker() {
-        Logging.quiet();
+        FileLoggingSetup.quiet();
     }
 
     /**
@@ -48,7 +48,7 @@ final class GroupCheckWorker implements BiFunction<byte[], List<byte[]>, byte[]>
 
     private static Predicate<Operation> refusable(CheckCommand command, Ties ties) {
         if (ties.areOfTransactions()) {
-            return new EmptyReads(command.initial == null ? null : Edn.parse(command.initial))::seesOthers;
+            return new AllReadsEmptyDetector(command.initial == null ? null : Edn.parse(command.initial))::seesOthers;
         }
         Model<?> model = command.modelCheck().sequentialModel().orElseThrow();
         return operation -> model.refusable(ties.kind() == Ties.Kind.TUPLE ? operation.withoutKey() : operation);

@@ -12,7 +12,7 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ record StoredRun(RunFolder folder, TestRecord test, VerdictRecord verdict, Metri
 
     /** The worse of the metric's values with and without the run's waits, since an objective must be met by both. */
     Optional<Double> forObjective(Metric metric) {
-        Path file = LoadRecord.metricsWithoutWaits(folder);
+        Path file = LoadWaitsRecord.metricsWithoutWaits(folder);
         if (!DilutableMetrics.affects(metric) || !Files.exists(file)) {
             return exact(metric);
         }

@@ -38,11 +38,11 @@ public final class ErrorReport {
     public static int print(Throwable e) {
         if (e instanceof IllegalArgumentException) {
             System.err.println(firstLine(String.valueOf(e.getMessage())));
-            Logging.keep(e);
+            FileLoggingSetup.keep(e);
             return ExitCode.BAD_ARGUMENTS;
         }
         bugIn(e).ifPresentOrElse(ErrorReport::printBug, () -> printFailure(e));
-        Logging.keep(e);
+        FileLoggingSetup.keep(e);
         return ExitCode.CRASHED;
     }
 
@@ -70,11 +70,11 @@ public final class ErrorReport {
                 .orElse("Faultline crashed. This is a bug in Faultline, not a mistake of yours: ");
         System.err.println(firstLine(whose + bug));
         try {
-            if (Logging.file().isEmpty()) {
-                Logging.to(Files.createTempFile("faultline-crash-", ".log"));
+            if (FileLoggingSetup.file().isEmpty()) {
+                FileLoggingSetup.to(Files.createTempFile("faultline-crash-", ".log"));
             }
-            System.err.println(
-                    "The stack trace for a bug report is in " + Logging.file().orElseThrow());
+            System.err.println("The stack trace for a bug report is in "
+                    + FileLoggingSetup.file().orElseThrow());
         } catch (IOException e) {
             Stream.of(bug.getStackTrace()).forEach(frame -> System.err.println("  at " + frame));
         }
@@ -88,6 +88,6 @@ public final class ErrorReport {
                 .skip(1)
                 .takeWhile(line -> line.startsWith("  "))
                 .forEach(line -> System.err.println(Secrets.mask(line)));
-        Logging.file().ifPresent(log -> System.err.println("details in " + log));
+        FileLoggingSetup.file().ifPresent(log -> System.err.println("details in " + log));
     }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.console;
 
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.harness.option.Words;
 import java.util.List;
 import java.util.stream.Stream;
@@ -63,7 +63,7 @@ public final class UsageErrors {
             return "faultline: no command \"" + word + "\"."
                     + (word.startsWith("-")
                             ? " Options follow the command, as in faultline run --system etcd."
-                            : OptionValues.suggestion(
+                            : OptionValueParser.suggestion(
                                     word, command.subcommands().keySet()))
                     + " \"faultline help all\" lists the commands.";
         }
@@ -78,7 +78,7 @@ public final class UsageErrors {
                 .filter(option -> !option.hidden())
                 .map(OptionSpec::longestName)
                 .toList();
-        String similar = OptionValues.suggestion(word.split("=", 2)[0], options);
+        String similar = OptionValueParser.suggestion(word.split("=", 2)[0], options);
         if (word.startsWith("-")) {
             return similar;
         }

@@ -4,7 +4,7 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
+import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import dev.faultline.systems.simulated.LockStep;
 import java.io.File;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class ClassPathOption {
     /** It runs a user's program, so like a Compose file it is not among the built-in systems. */
     private static final SystemUnderTest LOCK_STEP = new LockStep();
 
-    private static final Map<List<Path>, UserClasses> LOADED = new ConcurrentHashMap<>();
+    private static final Map<List<Path>, UserClassPath> LOADED = new ConcurrentHashMap<>();
 
     @Option(
             names = "--classpath",
@@ -67,7 +67,7 @@ public final class ClassPathOption {
     /** What {@code --provider} accepts. Kubernetes is not among {@link #providers}, because each system brings its own. */
     public Set<String> providerNames() {
         Set<String> names = new TreeSet<>(providers().keySet());
-        names.add(KubernetesSource.NAME);
+        names.add(KubernetesProviderSource.NAME);
         return names;
     }
 
@@ -109,7 +109,10 @@ public final class ClassPathOption {
     /** @throws IllegalArgumentException with a one-line message if the name is unknown */
     public Workload<?> workload(String name) {
         return Words.lookUp(
-                "--workload", "workload", Aliases.workload(name, workloads().keySet()), workloads());
+                "--workload",
+                "workload",
+                WorkloadModelAliases.workload(name, workloads().keySet()),
+                workloads());
     }
 
     /**
@@ -142,12 +145,12 @@ public final class ClassPathOption {
         }
     }
 
-    private Catalogue catalogue() {
+    private PluginCatalogue catalogue() {
         List<Path> places = places();
         if (places.isEmpty()) {
-            return Catalogue.INSTALLED;
+            return PluginCatalogue.INSTALLED;
         }
-        UserClasses classes = LOADED.computeIfAbsent(places, UserClasses::on);
+        UserClassPath classes = LOADED.computeIfAbsent(places, UserClassPath::on);
         // Client schemes, images and matrix rows are looked up there.
         Thread.currentThread().setContextClassLoader(classes.loader());
         return classes.catalogue();

@@ -3,7 +3,7 @@ package dev.faultline.cli.internal.options;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.clients.Login;
 import dev.faultline.harness.secret.Secret;
-import dev.faultline.harness.secret.SecretFile;
+import dev.faultline.harness.secret.SecretFileReader;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.tls.ClientTls;
 import java.nio.file.Path;
@@ -108,7 +108,7 @@ public final class LoginOptions {
     /** The error messages do not repeat a malformed source, which may be the secret itself. */
     private static String read(String source, Map<String, String> environment) {
         if (source.startsWith(FILE)) {
-            return SecretFile.read(Path.of(source.substring(FILE.length())));
+            return SecretFileReader.read(Path.of(source.substring(FILE.length())));
         }
         if (!source.matches(ENV + "[A-Za-z_]\\w*")) {
             throw new IllegalArgumentException("must be env:NAME or file:PATH");

@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.options;
 
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.cli.internal.console.GracefulShutdown;
-import dev.faultline.cli.internal.console.Logging;
 import dev.faultline.machines.Machines;
 import dev.faultline.machines.MachinesSource;
 import dev.faultline.sweep.ParcelWorker;
@@ -86,8 +86,8 @@ public final class SparkMasterOption {
      * @throws IllegalArgumentException with a one-line message if that fails
      */
     public Machines reach(Path log) throws InterruptedException {
-        if (Logging.file().isEmpty()) {
-            Logging.quiet(); // A check starts without logging.
+        if (FileLoggingSetup.file().isEmpty()) {
+            FileLoggingSetup.quiet(); // A check starts without logging.
         }
         MachinesSource source = ServiceLoader.load(MachinesSource.class)
                 .findFirst()

@@ -7,7 +7,7 @@ import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
+import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class UserDefinedSystems {
 
     /** The guarantees that the file of a validated system states. */
     public static StatedGuarantees guarantees(String system, ProviderSource source, Map<String, String> variables) {
-        if (source instanceof KubernetesSource pods) {
+        if (source instanceof KubernetesProviderSource pods) {
             return pods.guarantees();
         }
         return isFile(system)

@@ -7,14 +7,14 @@ import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.junit.internal.AttachedCluster;
-import dev.faultline.harness.junit.internal.LambdaLoad;
+import dev.faultline.harness.junit.internal.LambdaWorkload;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Telling;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
-import dev.faultline.harness.run.internal.routing.Routing;
+import dev.faultline.harness.run.internal.routing.RoutingMode;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -83,7 +83,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
                     Files.exists(folder.system()) || test.provider().equals(AttachedCluster.NAME)
                             ? RecordedSystem.of(test)
                             : Words.lookUp("test.json, system", "system", test.system(), known.namedSystems());
-            Workload<?> lambda = new LambdaLoad();
+            Workload<?> lambda = new LambdaWorkload();
             Workload<?> workload = test.workload().equals(lambda.name())
                     ? known.workloads().getOrDefault(lambda.name(), lambda)
                     : Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
@@ -94,7 +94,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
     /** The stored options, and the system's defaults for options that did not exist yet when the run was stored. */
     private static Options options(TestRecord test, SystemUnderTest system, Workload<?> workload) {
         Options stored = Options.resolve(
-                Routing.withOptionsOf(system, workload, test.options().keySet()), test.options());
+                RoutingMode.withOptionsOf(system, workload, test.options().keySet()), test.options());
         Map<String, String> defaults = new HashMap<>(workload.defaults(system, stored));
         // A run without this option did not give its replicas time to agree.
         defaults.remove(Replicas.FINAL_READS);

@@ -7,7 +7,7 @@ import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Console;
-import dev.faultline.harness.run.internal.capture.DataCapture;
+import dev.faultline.harness.run.internal.capture.FailedNodeDataCapture;
 import dev.faultline.harness.run.internal.verdict.analysis.ReplayScript;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
@@ -88,7 +88,7 @@ public final class PackCommand implements Callable<Integer> {
         Optional<ComposeInputs> compose = ComposeInputs.read(folder);
         List<Path> named =
                 new ArrayList<>(includes.stream().map(PackCommand::included).toList());
-        PackedTest test = new PackedTest(folder, record, compose, named);
+        PackedProjectFiles test = new PackedProjectFiles(folder, record, compose, named);
         test.schedule().stream().filter(Files::isRegularFile).forEach(named::add);
         onlyByName.add(zip);
         folder.keptIn(record.system() + "-" + record.workload()).ifPresent(onlyByName::add);
@@ -103,7 +103,7 @@ public final class PackCommand implements Callable<Integer> {
         compose.ifPresent(inputs -> texts.put(test.nameInZip(test.composeFile().orElseThrow()), inputs.compose()));
         write(zip, name, folder, test, texts);
         for (FailedStarts.Failure failure : FailedStarts.read(folder).nodes()) {
-            Path data = folder.captures().resolve(failure.node() + DataCapture.SUFFIX);
+            Path data = folder.captures().resolve(failure.node() + FailedNodeDataCapture.SUFFIX);
             if (Files.exists(data) && packed.stream().noneMatch(path -> path.endsWith(data.getFileName()))) {
                 console.line("  skipped    " + shown(data) + " (check it for secrets, and add it with --include)");
             }
@@ -172,7 +172,7 @@ public final class PackCommand implements Callable<Integer> {
         }
     }
 
-    private void write(Path file, String name, RunFolder folder, PackedTest test, Map<String, String> texts)
+    private void write(Path file, String name, RunFolder folder, PackedProjectFiles test, Map<String, String> texts)
             throws IOException {
         Path partial = Path.of(file + ".part");
         try {
@@ -187,7 +187,7 @@ public final class PackCommand implements Callable<Integer> {
                 zip.finishWith(folder.path());
             }
             List<String> included = packed.stream().map(test::nameInZip).toList();
-            SecretSearch.warnings(test, partial, entry -> allowSecrets || included.contains(entry))
+            PackSecretScanner.warnings(test, partial, entry -> allowSecrets || included.contains(entry))
                     .forEach(warning -> console.line("  warning    " + warning));
             Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
@@ -195,7 +195,7 @@ public final class PackCommand implements Callable<Integer> {
         }
     }
 
-    private void list(PackedTest test, List<Path> named, FileTime ran) throws IOException {
+    private void list(PackedProjectFiles test, List<Path> named, FileTime ran) throws IOException {
         Set<Path> needed = test.needed();
         for (Path path : packed) {
             if (Files.isRegularFile(path) && Files.getLastModifiedTime(path).compareTo(ran) > 0) {

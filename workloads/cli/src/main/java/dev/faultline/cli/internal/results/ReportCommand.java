@@ -7,7 +7,7 @@ import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.report.Report;
-import dev.faultline.harness.run.internal.verdict.StoredEvidence;
+import dev.faultline.harness.run.internal.verdict.EvidenceFileWriter;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -70,9 +70,9 @@ public final class ReportCommand implements Callable<Integer> {
     /** Older releases stored no data for pictures. A run whose workload is not at hand still gets its report. */
     private void restoreEvidence(RunFolder folder) {
         try {
-            if (StoredEvidence.isMissing(folder)) {
+            if (EvidenceFileWriter.isMissing(folder)) {
                 var parts = AnalyzeCommand.Parts.of(folder, Json.read(folder.test(), TestRecord.class), classPath);
-                StoredEvidence.restore(folder, parts.workload(), parts.options());
+                EvidenceFileWriter.restore(folder, parts.workload(), parts.options());
             }
         } catch (IOException | RuntimeException e) {
             System.out.println("the picture shows only the cited operations: " + e.getMessage());

@@ -4,7 +4,7 @@ import dev.faultline.capacity.internal.CapacitySettings;
 import dev.faultline.capacity.internal.MembersDown;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ResultsOption;
-import dev.faultline.cli.internal.options.UnusableOptions;
+import dev.faultline.cli.internal.options.SharedOptionRestrictions;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.option.Amounts;
@@ -146,7 +146,7 @@ public final class CapacityCommand implements Callable<Integer> {
                 if (!SHARED.contains(name) && !OWN.contains(name)) {
                     command.remove(option);
                 } else if (DESCRIPTIONS.containsKey(name)) {
-                    UnusableOptions.describe(command, name, DESCRIPTIONS.get(name));
+                    SharedOptionRestrictions.describe(command, name, DESCRIPTIONS.get(name));
                 }
             }
             return command;

@@ -1,15 +1,15 @@
 package dev.faultline.cli.internal.run;
 
-import dev.faultline.capacity.internal.CapacityDriver;
+import dev.faultline.capacity.internal.CapacityLoadDriver;
 import dev.faultline.capacity.internal.CapacityPage;
 import dev.faultline.capacity.internal.CapacityRecord;
 import dev.faultline.capacity.internal.CapacitySettings;
 import dev.faultline.capacity.internal.MembersDown;
 import dev.faultline.capacity.internal.ScenarioResult;
-import dev.faultline.capacity.internal.StepText;
+import dev.faultline.capacity.internal.StepFormatter;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.cli.internal.console.GracefulShutdown;
-import dev.faultline.cli.internal.console.Logging;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.cluster.Capability;
@@ -75,16 +75,16 @@ final class CapacityRuns {
         console.line("Search: " + down.title());
         TestExecutor executor = TestExecutor.in(results, test, provider, new WithoutBar(console), false);
         RunFolder folder = executor.folder();
-        Logging.to(folder.log());
-        CapacityDriver driver = new CapacityDriver(
+        FileLoggingSetup.to(folder.log());
+        CapacityLoadDriver driver = new CapacityLoadDriver(
                 test,
                 settings,
                 down,
                 provider.offers(Capability.LOCAL_CONTAINERS),
-                step -> console.line(StepText.line(step)));
+                step -> console.line(StepFormatter.line(step)));
         executor.beforeJudging(() -> driver.describe(folder, command));
         Runner runner = executor.runner();
-        runner.beforeLoad(() -> console.line(StepText.heading()));
+        runner.beforeLoad(() -> console.line(StepFormatter.heading()));
         runner.driveWith(driver);
         running = runner;
         if (GracefulShutdown.isEnding()) {

@@ -5,7 +5,7 @@ import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.console.UsageErrors;
 import dev.faultline.cli.internal.options.ResultsOption;
-import dev.faultline.cli.internal.options.UnusableOptions;
+import dev.faultline.cli.internal.options.SharedOptionRestrictions;
 import dev.faultline.compare.Contender;
 import dev.faultline.compare.SideBySide;
 import dev.faultline.harness.generator.Pacing;
@@ -87,7 +87,7 @@ public final class CompareCommand implements Callable<Integer> {
         public CommandSpec transform(CommandSpec command) {
             Optional.ofNullable(command.findOption("--system")).ifPresent(command::remove);
             Optional.ofNullable(command.findOption("--client")).ifPresent(command::remove);
-            UnusableOptions.hide(
+            SharedOptionRestrictions.hide(
                     command,
                     Words.list("--tls-ca,--tls-cert,--tls-key,--tls-name,--user,--password-from,--token-from"));
             return command;
@@ -111,7 +111,7 @@ public final class CompareCommand implements Callable<Integer> {
         console.line("Faultline compare · seed " + first.value() + " · " + tests.size() + " systems · "
                 + tests.size() * testCount + " runs");
         return GracefulShutdown.byCtrlC(console, () -> {}, () -> {
-            int code = inTurn(tests, seeds, new IndependentRuns(kept, console), comparison);
+            int code = inTurn(tests, seeds, new CrashIsolatedRuns(kept, console), comparison);
             console.line("");
             comparison.lines().forEach(console::command);
             return code;
@@ -242,7 +242,7 @@ public final class CompareCommand implements Callable<Integer> {
 
     /** All systems run a seed before any runs the next, so that an interruption leaves comparable results. */
     private static int inTurn(
-            Map<Contender, TestOptions> tests, List<Seed> seeds, IndependentRuns runs, SideBySide comparison)
+            Map<Contender, TestOptions> tests, List<Seed> seeds, CrashIsolatedRuns runs, SideBySide comparison)
             throws InterruptedException {
         int worst = ExitCode.VALID;
         for (Seed seed : seeds) {
@@ -250,13 +250,13 @@ public final class CompareCommand implements Callable<Integer> {
                 if (GracefulShutdown.isEnding()) {
                     return ExitCode.worst(worst, ExitCode.UNKNOWN);
                 }
-                IndependentRuns.End end = runs.run(test.getValue(), seed);
-                if (end instanceof IndependentRuns.Judged checked) {
+                CrashIsolatedRuns.End end = runs.run(test.getValue(), seed);
+                if (end instanceof CrashIsolatedRuns.Judged checked) {
                     comparison.judged(test.getKey(), seed.value(), checked.folder(), GracefulShutdown.isEnding());
                     String expected =
                             test.getValue().settings().find(Setting.EXPECT).orElse(null);
                     worst = ExitCode.worst(worst, ExitCode.of(checked.verdict().verdict(), expected));
-                } else if (end instanceof IndependentRuns.Crashed crashed) {
+                } else if (end instanceof CrashIsolatedRuns.Crashed crashed) {
                     comparison.crashed(test.getKey(), seed.value(), crashed.why());
                     worst = ExitCode.worst(worst, ExitCode.UNKNOWN);
                 }

@@ -41,7 +41,7 @@ record DivergedReplay(ReplayRecord recorded, Optional<RunFolder> folder, Clock c
             console.line("now, with the same seed:   " + verdict(again.verdict()));
             Path schedule = again.folder().path().resolve("recorded-schedule.json");
             recorded.writeSchedule(schedule);
-            Optional<Test> test = RecordedTest.withExecutedFaults(recorded, schedule);
+            Optional<Test> test = ReplayTestBuilder.withExecutedFaults(recorded, schedule);
             if (test.isPresent()) {
                 try (Rerun faults = Rerun.of(test.get(), clock)) {
                     console.line("now, with the same faults: " + verdict(faults.verdict()));
@@ -50,7 +50,7 @@ record DivergedReplay(ReplayRecord recorded, Optional<RunFolder> folder, Clock c
         }
         Optional<Path> kept = folder.map(RunFolder::schedule).filter(Files::isRegularFile);
         if (kept.isPresent()) {
-            RecordedTest.withExecutedFaults(recorded, kept.get())
+            ReplayTestBuilder.withExecutedFaults(recorded, kept.get())
                     .ifPresent(same -> console.line("to rerun these faults:     " + Words.inShell(same.words())));
         }
         if (trace.isWanted()) {

@@ -11,7 +11,7 @@ import dev.faultline.harness.fault.Lacking;
 import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.catalogue.FaultShape;
 import dev.faultline.harness.internal.Durations;
-import dev.faultline.harness.internal.RecordedHistory;
+import dev.faultline.harness.internal.RecordedHistoryReader;
 import dev.faultline.harness.measure.history.CallTable;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
@@ -25,10 +25,10 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
+import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -151,8 +151,8 @@ public final class FaultsCommand implements Callable<Integer> {
         SingleRun run = new SingleRun(test, provider, kept, false, ExitCode.VALID, console);
         run.execute();
         RunFolder folder = new RunFolder(run.folder().orElseThrow());
-        ServiceNames names =
-                new ServiceNames(Json.read(folder.test(), TestRecord.class).topology());
+        NodeServiceNames names =
+                new NodeServiceNames(Json.read(folder.test(), TestRecord.class).topology());
         FaultsRecord record = names.in(Json.read(folder.faults(), FaultsRecord.class));
         MetricsRecord metrics = Json.read(folder.metrics(), MetricsRecord.class);
         return tell(test, record, servingAgain(test, folder, record, metrics)) ? ExitCode.VALID : ExitCode.UNKNOWN;
@@ -186,7 +186,7 @@ public final class FaultsCommand implements Callable<Integer> {
     private Function<List<String>, Map<String, String>> unsupported(ProviderSource source) {
         return kinds -> {
             Map<String, String> unsupported = new TreeMap<>(source.lacking(kinds));
-            if (named().isEmpty() && source instanceof KubernetesSource cluster) {
+            if (named().isEmpty() && source instanceof KubernetesProviderSource cluster) {
                 cluster.onlyIfNamed().forEach(unsupported::putIfAbsent);
             }
             return unsupported;
@@ -248,7 +248,7 @@ public final class FaultsCommand implements Callable<Integer> {
     private static Map<String, Long> servingAgain(
             Test test, RunFolder folder, FaultsRecord record, MetricsRecord metrics) {
         CallTable calls = CallTable.of(
-                RecordedHistory.read(folder.history()),
+                RecordedHistoryReader.read(folder.history()),
                 test.workload().reads(),
                 test.workload().answers());
         return new WriteRecoveryTimes(calls).after(record.faults(), metrics.recovery());

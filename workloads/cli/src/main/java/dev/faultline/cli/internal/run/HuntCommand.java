@@ -4,12 +4,12 @@ import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.PathFormat;
-import dev.faultline.cli.internal.options.Aliases;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ConsistencyOption;
 import dev.faultline.cli.internal.options.ResultsOption;
-import dev.faultline.cli.internal.options.UnusableOptions;
+import dev.faultline.cli.internal.options.SharedOptionRestrictions;
 import dev.faultline.cli.internal.options.UserDefinedSystems;
+import dev.faultline.cli.internal.options.WorkloadModelAliases;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.ProviderSource;
@@ -21,12 +21,12 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
+import dev.faultline.hunt.internal.ClaimedGuarantees;
 import dev.faultline.hunt.internal.Findings;
-import dev.faultline.hunt.internal.Guarantees;
 import dev.faultline.hunt.internal.Hunt;
 import dev.faultline.hunt.internal.HuntScope;
 import dev.faultline.hunt.internal.ResumedHunt;
-import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
+import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -228,8 +228,8 @@ public final class HuntCommand implements Callable<Integer> {
     static final class OnlyNewSystems implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec command) {
-            UnusableOptions.hide(command, List.of("--namespace"));
-            UnusableOptions.describe(
+            SharedOptionRestrictions.hide(command, List.of("--namespace"));
+            SharedOptionRestrictions.describe(
                     command,
                     "--context",
                     "Runs the rounds on Kubernetes, in this context of the kubeconfig. --system then names a"
@@ -247,7 +247,7 @@ public final class HuntCommand implements Callable<Integer> {
     }
 
     private int huntNamed(ParseResult typed, Consumer<TestCase> cases) throws IOException, InterruptedException {
-        List<ChosenTest> tests = ChosenTest.select(selection, typed);
+        List<ChosenNamedTest> tests = ChosenNamedTest.select(selection, typed);
         if (tests.size() != 1) {
             throw new IllegalArgumentException(
                     tests.isEmpty()
@@ -255,9 +255,11 @@ public final class HuntCommand implements Callable<Integer> {
                             : "hunt: name one test of "
                                     + String.join(
                                             ", ",
-                                            tests.stream().map(ChosenTest::name).toList()));
+                                            tests.stream()
+                                                    .map(ChosenNamedTest::name)
+                                                    .toList()));
         }
-        ChosenTest test = tests.get(0);
+        ChosenNamedTest test = tests.get(0);
         // The hunt ignores some settings, but must not hide a mistake in them.
         test.toRun(
                 typed.matchedOptionsSet().stream()
@@ -276,7 +278,7 @@ public final class HuntCommand implements Callable<Integer> {
         return hunt.hunt(typed, test, cases);
     }
 
-    private int hunt(ParseResult typed, @Nullable ChosenTest named, Consumer<TestCase> cases)
+    private int hunt(ParseResult typed, @Nullable ChosenNamedTest named, Consumer<TestCase> cases)
             throws InterruptedException {
         SystemUnderTest resolved =
                 kubernetes.system(system, provider, classPath).orElseGet(() -> classPath.system(system, env));
@@ -287,7 +289,8 @@ public final class HuntCommand implements Callable<Integer> {
         }
         resolved.requireRunsOn(source);
         boolean simulated = source.hasCapability(Capability.VIRTUAL_TIME);
-        if (source instanceof KubernetesSource pods && pods.choice().namespace().isPresent()) {
+        if (source instanceof KubernetesProviderSource pods
+                && pods.choice().namespace().isPresent()) {
             throw new IllegalArgumentException(
                     "--namespace: hunt needs a new system for each round; give it manifests or a chart");
         }
@@ -355,10 +358,10 @@ public final class HuntCommand implements Callable<Integer> {
         variables.keySet().removeAll(env.keySet());
         Map<String, String> all = new TreeMap<>(stated.options());
         all.putAll(consistency.addedTo(options));
-        Guarantees guarantees = new Guarantees(
+        ClaimedGuarantees guarantees = new ClaimedGuarantees(
                 listOr(workloads, stated.workloads()).stream()
-                        .map(name ->
-                                Aliases.workload(name, classPath.workloads().keySet()))
+                        .map(name -> WorkloadModelAliases.workload(
+                                name, classPath.workloads().keySet()))
                         .toList(),
                 all,
                 listOr(faults, stated.faults()),
@@ -410,7 +413,7 @@ public final class HuntCommand implements Callable<Integer> {
     /** The command that repeats this hunt from the project's root, without the values of secret options. */
     private String command(
             ParseResult typed,
-            @Nullable ChosenTest named,
+            @Nullable ChosenNamedTest named,
             SystemUnderTest resolved,
             Seed chosen,
             ResumedHunt continuation) {

@@ -2,8 +2,8 @@ package dev.faultline.cli.internal.run;
 
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.cli.internal.console.GracefulShutdown;
-import dev.faultline.cli.internal.console.Logging;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
@@ -15,8 +15,8 @@ import dev.faultline.harness.report.violation.CrashImagePicture;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.Version;
-import dev.faultline.harness.run.internal.results.ResultRecorder;
-import dev.faultline.harness.run.internal.results.ResultRecorder.Ending;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder.Ending;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
@@ -27,16 +27,16 @@ import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.hunt.internal.Coverage;
 import dev.faultline.hunt.internal.Findings;
 import dev.faultline.hunt.internal.Findings.Violation;
 import dev.faultline.hunt.internal.Hunt;
+import dev.faultline.hunt.internal.HuntConsoleText;
 import dev.faultline.hunt.internal.HuntPage;
 import dev.faultline.hunt.internal.HuntRecord;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Shrunk;
 import dev.faultline.hunt.internal.HuntScope;
-import dev.faultline.hunt.internal.HuntText;
+import dev.faultline.hunt.internal.HuntTotals;
 import dev.faultline.hunt.internal.ResumedHunt;
 import dev.faultline.hunt.internal.RoundResult;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ final class HuntSession {
     private final HuntTestResolver tests;
     private final ClassPathOption classPath;
     private final Console console;
-    private final Coverage coverage;
+    private final HuntTotals coverage;
     private final Path results;
     private final Seed seed;
     private final String command;
@@ -98,7 +98,7 @@ final class HuntSession {
         this.tests = tests;
         this.classPath = classPath;
         this.console = new Console(System.out);
-        this.coverage = new Coverage(scope, continuation);
+        this.coverage = new HuntTotals(scope, continuation);
         this.results = tests.results();
         this.seed = seed;
         this.command = command;
@@ -113,16 +113,16 @@ final class HuntSession {
     /** Hunts, and returns the exit code. Ctrl-C stops the rounds and still prints the result. */
     int execute(String name, Test sample, Duration shrinkTime, Consumer<TestCase> cases) throws InterruptedException {
         console.sentence(
-                "Faultline " + Version.number() + " · seed " + seed.value() + " · " + HuntText.headline(scope));
+                "Faultline " + Version.number() + " · seed " + seed.value() + " · " + HuntConsoleText.headline(scope));
         if (continuation.after() != null) {
             console.sentence("  continuing after the hunt of " + continuation.after()
                     + ": pairs of crash point and effect that have passed ("
                     + continuation.passed().size() + ") come last");
         }
-        ResultRecorder history = ResultRecorder.begin(results, "hunt");
+        TestHistoryRecorder history = TestHistoryRecorder.begin(results, "hunt");
         page.writeUnfinished(coverage.record(seed.value(), command, 0, null, List.of()));
         Provider provider = tests.source().ready(scope.system().image(sample.options()), console);
-        Logging.to(page.log());
+        FileLoggingSetup.to(page.log());
         return GracefulShutdown.byCtrlC(console, hunt::stop, () -> {
             began = clock.nanos();
             writtenAt = began;
@@ -163,7 +163,7 @@ final class HuntSession {
             stalled = round;
         }
         if (limits.realTime() || round.run() != null) {
-            HuntText.round(round).forEach(console::line);
+            HuntConsoleText.round(round).forEach(console::line);
         } else {
             String rounds = round.number() + (round.number() == 1 ? " round" : " rounds");
             console.move(elapsed() * 1e3 / limits.budget().toMillis(), elapsed(), rounds);
@@ -202,7 +202,7 @@ final class HuntSession {
                         .orElse(null);
             }
         } catch (RuntimeException e) {
-            Logging.keep(e);
+            FileLoggingSetup.keep(e);
             console.line("cannot repeat or shrink the round: " + e.getMessage());
         }
         return new Finding(violation.round(), symptoms, finding.optionalFaults(), retries, recurred, shrunk, null);
@@ -214,7 +214,7 @@ final class HuntSession {
         try {
             shrunkStall = shrinkSimulated(folder(round), time).map(this::shrunk).orElse(null);
         } catch (RuntimeException e) {
-            Logging.keep(e);
+            FileLoggingSetup.keep(e);
             console.line("cannot shrink the round: " + e.getMessage());
         }
     }
@@ -272,7 +272,7 @@ final class HuntSession {
                 name,
                 TestCase.Status.of(record.verdict(), VerdictKind.VALID.word()),
                 headline,
-                HuntText.result(record, limits.keepGoing()).stream()
+                HuntConsoleText.result(record, limits.keepGoing()).stream()
                         .filter(line -> line.startsWith(" "))
                         .map(String::strip)
                         .toList(),
@@ -287,9 +287,9 @@ final class HuntSession {
             console.line("");
             console.sentence(
                     "round " + finding.round().number() + ": " + finding.round().reason());
-            HuntText.notes(finding).forEach(note -> console.sentence("  " + note));
+            HuntConsoleText.notes(finding).forEach(note -> console.sentence("  " + note));
         }
-        console.line("shows:  " + HuntText.symptoms(finding, record));
+        console.line("shows:  " + HuntConsoleText.symptoms(finding, record));
         List<CrashImagesRecord.Failure> images = finding.round().failedImages(finding.symptoms());
         if (images.isEmpty() && finding.cause() != null) {
             console.line("cause:  " + finding.cause());
@@ -327,7 +327,7 @@ final class HuntSession {
             console.line("stopped after " + ended + " of " + limits.rounds() + " rounds, because the --budget of "
                     + Amounts.text(limits.budget()) + " was used up");
         }
-        HuntText.result(record, limits.keepGoing()).forEach(console::sentence);
+        HuntConsoleText.result(record, limits.keepGoing()).forEach(console::sentence);
         record.findings().forEach(each -> print(each, record));
         if (finding == null) {
             console.command("again:  " + command);

@@ -5,9 +5,9 @@ import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
+import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
-import dev.faultline.kubernetes.internal.system.SettingsDraft;
+import dev.faultline.kubernetes.internal.system.InitSettingsDraft;
 import dev.faultline.kubernetes.internal.system.SystemRequest;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -106,14 +106,14 @@ final class KubernetesOptions {
      * @throws IllegalArgumentException in one line that names the option or setting
      */
     Optional<SystemUnderTest> system(String name, @Nullable String provider, ClassPathOption classPath) {
-        if (!KubernetesSource.NAME.equals(provider)) {
+        if (!KubernetesProviderSource.NAME.equals(provider)) {
             Optional<String> option = given().keySet().stream().findFirst();
             if (option.isEmpty() && (provider != null || !hasSettings(name))) {
                 return Optional.empty();
             }
             if (provider != null) {
                 throw new IllegalArgumentException(option.orElseThrow() + ": applies only to --provider "
-                        + KubernetesSource.NAME + ", not " + provider);
+                        + KubernetesProviderSource.NAME + ", not " + provider);
             }
         }
         classPath.load(); // the settings may need a driver from there
@@ -122,7 +122,7 @@ final class KubernetesOptions {
 
     /** Whether the name is a path to manifests that have their settings beside them. */
     private static boolean hasSettings(String name) {
-        return UserDefinedSystems.isFile(name) && SettingsDraft.existsFor(Path.of(name));
+        return UserDefinedSystems.isFile(name) && InitSettingsDraft.existsFor(Path.of(name));
     }
 
     private SystemUnderTest read(String name) {

@@ -5,7 +5,7 @@ import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.cli.internal.options.SparkMasterOption;
-import dev.faultline.cli.internal.run.NightlyTests.Entry;
+import dev.faultline.cli.internal.run.NightlyTestLoader.Entry;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Index;
@@ -14,7 +14,7 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.internal.SingleTestHistory.Problem;
 import dev.faultline.harness.store.internal.TestHistory;
-import dev.faultline.harness.store.internal.TestResult;
+import dev.faultline.harness.store.internal.TestHistoryEntry;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Budget;
@@ -163,10 +163,10 @@ public final class NightlyCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     selection.get(0) + ": a named test cannot be combined with --matrix or --bugs");
         }
-        NightlyTests tests = new NightlyTests(matrix, bugs, classPath, console);
-        List<ChosenTest> named = fromMatrix
+        NightlyTestLoader tests = new NightlyTestLoader(matrix, bugs, classPath, console);
+        List<ChosenNamedTest> named = fromMatrix
                 ? List.of()
-                : ChosenTest.select(
+                : ChosenNamedTest.select(
                         selection, Objects.requireNonNull(spec).commandLine().getParseResult());
         return named.isEmpty()
                 ? tests.entries(first)
@@ -204,7 +204,7 @@ public final class NightlyCommand implements Callable<Integer> {
                 + (entries.size() == 1 ? " test · " : " tests · ") + budget);
         // An interruption is treated like the end of the budget, so the results so far are stored.
         return machines.sweep(
-                SweepWorker.class,
+                RemoteSweepWorker.class,
                 Sweep.onThisMachine(new SimulationProvider(), clock, 1),
                 kept,
                 place -> GracefulShutdown.byCtrlC(console, () -> stopping = true, () -> {
@@ -350,7 +350,7 @@ public final class NightlyCommand implements Callable<Integer> {
             return ExitCode.UNKNOWN;
         }
         int worst = ExitCode.VALID;
-        for (TestResult earlier : files.failuresOfOtherJobs()) {
+        for (TestHistoryEntry earlier : files.failuresOfOtherJobs()) {
             worst = ExitCode.worst(worst, earlier.kind().isConclusive() ? ExitCode.INVALID : ExitCode.UNKNOWN);
         }
         for (Tested test : night.tests()) {

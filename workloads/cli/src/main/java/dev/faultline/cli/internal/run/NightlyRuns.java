@@ -1,21 +1,21 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.PathFormat;
-import dev.faultline.cli.internal.run.IndependentRuns.Crashed;
-import dev.faultline.cli.internal.run.IndependentRuns.End;
-import dev.faultline.cli.internal.run.IndependentRuns.Judged;
-import dev.faultline.cli.internal.run.NightlyTests.Entry;
+import dev.faultline.cli.internal.run.CrashIsolatedRuns.Crashed;
+import dev.faultline.cli.internal.run.CrashIsolatedRuns.End;
+import dev.faultline.cli.internal.run.CrashIsolatedRuns.Judged;
+import dev.faultline.cli.internal.run.NightlyTestLoader.Entry;
 import dev.faultline.harness.internal.Durations;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.run.Console;
-import dev.faultline.harness.run.internal.results.ResultRecorder;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Night.Ran;
-import dev.faultline.nightly.internal.Expectation;
+import dev.faultline.nightly.internal.SymptomExpectation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class NightlyRuns {
     /** The system property that names a program to run between two systems. Faultline's own workflow frees its disk with it. */
     static final String BETWEEN_SYSTEMS = "faultline.betweenSystems";
 
-    private final IndependentRuns runs;
+    private final CrashIsolatedRuns runs;
     private final Path results;
     private final Clock clock;
     private final Console console;
@@ -37,7 +37,7 @@ final class NightlyRuns {
     private String lastSystem = "";
 
     NightlyRuns(Seed first, Path results, Clock clock, Console console) {
-        this.runs = new IndependentRuns(results, console.details(), console);
+        this.runs = new CrashIsolatedRuns(results, console.details(), console);
         this.nextSeed = first.value();
         this.results = results;
         this.clock = clock;
@@ -51,7 +51,7 @@ final class NightlyRuns {
     Ran turn(Entry entry, BooleanSupplier stopping) throws InterruptedException {
         changeTo(entry.options().system);
         long began = clock.nanos();
-        Expectation expectation = entry.listed().expectation();
+        SymptomExpectation expectation = entry.listed().expectation();
         Optional<End> noImage = buildImage(entry.listed().imageCommand());
         int tries = 0;
         Seed seed;
@@ -65,7 +65,7 @@ final class NightlyRuns {
 
         double seconds = (clock.nanos() - began) / 1e9;
         String expected = entry.options().settings().get(Setting.EXPECT);
-        ChosenTest named = entry.listed().named();
+        ChosenNamedTest named = entry.listed().named();
         var resolved = entry.options().resolve(seed);
         String command = named == null
                 ? resolved.command()
@@ -104,7 +104,7 @@ final class NightlyRuns {
                 null,
                 command,
                 seconds,
-                ResultRecorder.symptomsOfCrash(why));
+                TestHistoryRecorder.symptomsOfCrash(why));
     }
 
     /** Returns the failure, if any. The command prints to this process's console. */
@@ -127,18 +127,18 @@ final class NightlyRuns {
     /** Returns what went wrong, if anything did. */
     private static Optional<String> execute(List<String> command) throws InterruptedException {
         List<String> words = new ArrayList<>(command);
-        words.set(0, NightlyTests.top().resolve(command.get(0)).toString());
+        words.set(0, NightlyTestLoader.top().resolve(command.get(0)).toString());
         String problem;
         try {
             Process process = new ProcessBuilder(words).inheritIO().start();
             try {
-                boolean exited = process.waitFor(Timeouts.IMAGE.toSeconds(), TimeUnit.SECONDS);
+                boolean exited = process.waitFor(TimeoutScaling.IMAGE.toSeconds(), TimeUnit.SECONDS);
                 if (exited && process.exitValue() == 0) {
                     return Optional.empty();
                 }
                 problem = exited
                         ? "exited with " + process.exitValue()
-                        : "did not finish within " + Durations.compact(Timeouts.IMAGE);
+                        : "did not finish within " + Durations.compact(TimeoutScaling.IMAGE);
             } finally {
                 process.descendants().forEach(ProcessHandle::destroy);
                 process.destroy();

@@ -69,7 +69,7 @@ public final class ReplayCommand implements Callable<Integer> {
         Path file = recipe();
         ReplayRecord read = ReplayRecord.read(file);
         ReplayRecord recorded = read.asked(classPath.in(read.words()));
-        Test test = RecordedTest.of(file, recorded);
+        Test test = ReplayTestBuilder.of(file, recorded);
         Optional<RunFolder> folder = Optional.ofNullable(file.toAbsolutePath().getParent())
                 .map(path -> new RunFolder(PathFormat.fromHere(path)))
                 .filter(around -> Files.isRegularFile(around.test()));
@@ -80,7 +80,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (!sameCode) {
             console.line(DivergedReplay.describe(recorded, test));
         }
-        Test exact = RecordedTest.withDecisions(test, recorded);
+        Test exact = ReplayTestBuilder.withDecisions(test, recorded);
         try (Rerun again = Rerun.of(exact, clock)) {
             trace.requireNodesOf(again.folder());
             Comparison comparison = new Comparison(recorded, folder, again.folder());

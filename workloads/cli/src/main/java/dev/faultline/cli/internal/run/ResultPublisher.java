@@ -1,14 +1,14 @@
 package dev.faultline.cli.internal.run;
 
-import dev.faultline.ci.internal.KnownBugs;
+import dev.faultline.ci.internal.MutedSymptoms;
 import dev.faultline.ci.internal.OutcomeSymptoms;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.ci.internal.TestCase.Status;
 import dev.faultline.cli.internal.ci.RunResult;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.run.Test;
-import dev.faultline.harness.run.internal.results.ResultRecorder;
-import dev.faultline.harness.run.internal.results.ResultRecorder.Ending;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
+import dev.faultline.harness.run.internal.results.TestHistoryRecorder.Ending;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.sweep.Outcome;
 import java.nio.file.Path;
@@ -29,10 +29,10 @@ record ResultPublisher(
         Consumer<TestCase> cases,
         boolean asJson,
         List<String> notes,
-        KnownBugs known,
+        MutedSymptoms known,
         BiFunction<Long, String, String> again) {
     static final ResultPublisher NONE =
-            new ResultPublisher("", test -> {}, false, List.of(), KnownBugs.NONE, (seed, stored) -> stored);
+            new ResultPublisher("", test -> {}, false, List.of(), MutedSymptoms.NONE, (seed, stored) -> stored);
     static final String SYMPTOM = "symptom: ";
 
     boolean isMuted(Outcome outcome) {
@@ -74,7 +74,7 @@ record ResultPublisher(
     }
 
     void recordCrash(Test test, RuntimeException crash, Path results) {
-        List<String> symptoms = ResultRecorder.symptomsOfCrash(String.valueOf(crash.getMessage()));
+        List<String> symptoms = TestHistoryRecorder.symptomsOfCrash(String.valueOf(crash.getMessage()));
         publish(
                 test,
                 results,
@@ -83,7 +83,7 @@ record ResultPublisher(
 
     private void publish(Test test, Path results, Stream<Ending> endings) {
         if (!name.isEmpty()) {
-            ResultRecorder recorder = ResultRecorder.begin(results, "run");
+            TestHistoryRecorder recorder = TestHistoryRecorder.begin(results, "run");
             endings.forEach(ending -> recorder.add(name, test.system(), ending));
             recorder.publish();
         }

@@ -1,9 +1,9 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.checkers.internal.BadInputException;
-import dev.faultline.ci.internal.KnownBugs;
+import dev.faultline.ci.internal.MutedSymptoms;
 import dev.faultline.ci.internal.TestCase;
-import dev.faultline.cli.internal.ci.Baseline;
+import dev.faultline.cli.internal.ci.BaselineObjectives;
 import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.ExitCode;
@@ -150,10 +150,10 @@ public final class RunCommand implements Callable<Integer> {
         return reports.around("run", cases -> {
             ParseResult parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
             boolean namesSystem = parsed.hasMatchedOption("--system") || parsed.hasMatchedOption("--client");
-            List<ChosenTest> tests =
-                    namesSystem && selection.isEmpty() ? List.of() : ChosenTest.select(selection, parsed);
+            List<ChosenNamedTest> tests =
+                    namesSystem && selection.isEmpty() ? List.of() : ChosenNamedTest.select(selection, parsed);
             if (!tests.isEmpty()) {
-                return NamedRuns.execute(tests, this, parsed, cases);
+                return NamedTestRunner.execute(tests, this, parsed, cases);
             }
             prepare();
             Optional<String> warning = ComposeSystem.fileIn(Path.of(""))
@@ -166,7 +166,7 @@ public final class RunCommand implements Callable<Integer> {
                     cases,
                     asJson,
                     notes,
-                    KnownBugs.NONE,
+                    MutedSymptoms.NONE,
                     (seed, stored) -> stored);
             int code = execute(options.seed());
             warning.ifPresent(console()::sentence); // The first one has scrolled away by now.
@@ -193,7 +193,8 @@ public final class RunCommand implements Callable<Integer> {
             }
             return List.of();
         }
-        Baseline earlier = Baseline.read(results.run(baseline), Words.list(String.join(",", tolerances)));
+        BaselineObjectives earlier =
+                BaselineObjectives.read(results.run(baseline), Words.list(String.join(",", tolerances)));
         if (runs.areMany() || (options.seed != null && options.seed != earlier.seed())) {
             throw new IllegalArgumentException("--baseline: compares one run that has the baseline's seed, "
                     + earlier.seed() + ", and so its faults; remove --seed and the options for several runs");
@@ -289,7 +290,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         SweepExecutor.Place here = Sweep.onThisMachine(provider, Clock.system(), cores);
         List<Outcome> outcomes = machines.sweep(
-                SweepWorker.class,
+                RemoteSweepWorker.class,
                 here,
                 kept,
                 place -> new SimulationSweep(

@@ -8,7 +8,7 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.ScheduleFile;
 import dev.faultline.harness.fault.Scheduled;
-import dev.faultline.harness.internal.ShellWords;
+import dev.faultline.harness.internal.CommandSplitter;
 import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Report;
@@ -22,7 +22,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
-import dev.faultline.harness.store.internal.LoadRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
@@ -73,9 +73,9 @@ final class ScheduleShrinker {
      */
     ScheduleShrinker(RunFolder run, ClassPathOption classPath, Path results, Console console, Duration budget) {
         this.run = run;
-        this.recorded = LoadRecord.read(run).extend(Json.read(run.test(), TestRecord.class));
-        this.words =
-                classPath.in(ShellWords.split("command", recorded.variables().inner(recorded.command())));
+        this.recorded = LoadWaitsRecord.read(run).extend(Json.read(run.test(), TestRecord.class));
+        this.words = classPath.in(
+                CommandSplitter.split("command", recorded.variables().inner(recorded.command())));
         VerdictRecord verdict = Json.read(run.verdict(), VerdictRecord.class);
         this.sameFailure = Harm.of(verdict)::isAllOf;
         this.violatedAt = Violation.first(verdict, Histories.read(run.shown().history()))
@@ -135,9 +135,9 @@ final class ScheduleShrinker {
 
     /** The load of a schedule is never extended, so its time limit must cover the load that was recorded. */
     private TestOptions by(Path schedule) {
-        TestOptions options = RecordedTest.by(schedule, words);
+        TestOptions options = ReplayTestBuilder.by(schedule, words);
         options.variables = variables;
-        if (LoadRecord.read(run).extendedTo() != null) {
+        if (LoadWaitsRecord.read(run).extendedTo() != null) {
             options.set(Setting.TIME_LIMIT, Duration.ofSeconds((long) Math.ceil(recorded.timeLimitSeconds())));
         }
         return options;

@@ -57,8 +57,8 @@ public final class SimulationShrinker {
         }
         ReplayRecord read = ReplayRecord.read(run.recipe());
         List<String> words = classPath.in(read.words());
-        RecordedTest.by(run.schedule(), words); // validates the command before any run
-        Test test = RecordedTest.of(run.recipe(), read.asked(words));
+        ReplayTestBuilder.by(run.schedule(), words); // validates the command before any run
+        Test test = ReplayTestBuilder.of(run.recipe(), read.asked(words));
         int cores = Runtime.getRuntime().availableProcessors();
         Shrink shrink = new Shrink(test, run, clock, cores, budget);
         return GracefulShutdown.byCtrlC(console, shrink::stop, () -> report(shrink, read, words));
@@ -101,7 +101,7 @@ public final class SimulationShrinker {
         Smallest smallest = found.get();
         Remains remains = new Remains(smallest.candidate());
         RunFolder kept = shrink.keep(
-                smallest.candidate(), results, (schedule, left) -> RecordedTest.smaller(words, schedule, left));
+                smallest.candidate(), results, (schedule, left) -> ReplayTestBuilder.smaller(words, schedule, left));
         smallestRun = kept;
         Index.refresh(results, clock.wall());
         console.step(

@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.console.Logging;
+import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.internal.BugException;
@@ -67,7 +67,7 @@ final class SingleRun {
         TestExecutor executor = TestExecutor.in(results, test, provider, console, leaveRunning);
         folder = executor.folder().path();
         if (redirectsLog) {
-            Logging.to(executor.folder().log());
+            FileLoggingSetup.to(executor.folder().log());
         }
         console.again();
         Consumer<VerdictRecord> print = verdict -> {

@@ -1,6 +1,6 @@
 package dev.faultline.cli.internal.run;
 
-import dev.faultline.checkers.internal.OptionValues;
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ConsistencyOption;
@@ -19,7 +19,7 @@ import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.Upgradable;
 import dev.faultline.harness.time.Seed;
-import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
+import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import dev.faultline.sim.SimulationSource;
 import java.time.Duration;
 import java.util.Collection;
@@ -50,7 +50,7 @@ public final class TestOptions {
     String system = "etcd";
 
     @CommandLine.Mixin
-    ClientOption client = new ClientOption();
+    ClientUrlOption client = new ClientUrlOption();
 
     @CommandLine.Option(
             names = "--image",
@@ -176,11 +176,12 @@ public final class TestOptions {
 
     /** One sentence for each of the {@link #variables} that has no effect. */
     List<String> unusedVariables() {
-        Set<String> used = source() instanceof KubernetesSource ? Set.of() : UserDefinedSystems.variablesOf(system());
+        Set<String> used =
+                source() instanceof KubernetesProviderSource ? Set.of() : UserDefinedSystems.variablesOf(system());
         return variables.keySet().stream()
                 .filter(name -> !used.contains(name))
                 .map(name -> "no Compose file of this test uses the variable " + name + "."
-                        + OptionValues.suggestion(name, used))
+                        + OptionValueParser.suggestion(name, used))
                 .toList();
     }
 

@@ -4,8 +4,8 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.cli.internal.options.SparkMasterOption;
+import dev.faultline.cli.internal.run.RemoteSweepWorker;
 import dev.faultline.cli.internal.run.SimulationShrinker;
-import dev.faultline.cli.internal.run.SweepWorker;
 import dev.faultline.detection.DetectionPage;
 import dev.faultline.detection.DetectionRecord;
 import dev.faultline.detection.DetectionTrial;
@@ -154,7 +154,7 @@ public final class SelfTestCommand implements Callable<Integer> {
             return search(chosen, kept);
         }
         var here = Sweep.onThisMachine(new SimulationProvider(), clock, cores);
-        return machines.sweep(SweepWorker.class, here, kept, place -> {
+        return machines.sweep(RemoteSweepWorker.class, here, kept, place -> {
             SelfTestSweeps sweeps = new SelfTestSweeps(kept, seed, place, clock, console);
             return GracefulShutdown.byCtrlC(console, sweeps::stop, () -> execute(chosen, kept, sweeps));
         });

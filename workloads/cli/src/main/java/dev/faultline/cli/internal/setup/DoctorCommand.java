@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
     @Mixin
-    KubernetesChecks kubernetes = new KubernetesChecks();
+    KubernetesDoctor kubernetes = new KubernetesDoctor();
 
     @Override
     public Integer call() {

@@ -10,7 +10,7 @@ import dev.faultline.compose.internal.init.UnresolvedProbePath;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.internal.system.SettingsDraft;
+import dev.faultline.kubernetes.internal.system.InitSettingsDraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +114,7 @@ public final class InitCommand implements Callable<Integer> {
             return ExitCode.VALID;
         }
         findFile();
-        boolean manifests = SettingsDraft.appliesTo(file);
+        boolean manifests = InitSettingsDraft.appliesTo(file);
         kubernetes.validate(manifests, observe);
         if (manifests) {
             if (check) {
@@ -171,7 +171,7 @@ public final class InitCommand implements Callable<Integer> {
         ObservedSection section = new ObservedSection(file, System.getenv(), paths);
         List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
         StackObserver observer = section.observer();
-        int code = new StackCheck(classPath, section.trial(), services).observe(observer);
+        int code = new StackSmokeRun(classPath, section.trial(), services).observe(observer);
         if (code != ExitCode.VALID) {
             return code;
         }
@@ -208,13 +208,13 @@ public final class InitCommand implements Callable<Integer> {
         List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
         if (UnresolvedProbePath.isIn(file)) {
             ProbePathSearch search = new ProbePathSearch(file);
-            int code = new StackCheck(classPath, search.system("/"), services).find(search);
+            int code = new StackSmokeRun(classPath, search.system("/"), services).find(search);
             if (code != ExitCode.VALID) {
                 return code;
             }
         }
         SystemUnderTest system = classPath.system(file.toAbsolutePath().toString());
-        int code = new StackCheck(classPath, system, services).execute(new ProbePathSearch(file));
+        int code = new StackSmokeRun(classPath, system, services).execute(new ProbePathSearch(file));
         if (code == ExitCode.VALID) {
             System.out.println("next: " + run());
         }

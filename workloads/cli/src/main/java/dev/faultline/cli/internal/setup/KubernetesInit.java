@@ -4,7 +4,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
-import dev.faultline.kubernetes.internal.system.SettingsDraft;
+import dev.faultline.kubernetes.internal.system.InitSettingsDraft;
 import dev.faultline.kubernetes.internal.system.SystemRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ final class KubernetesInit {
     }
 
     int guess(Path manifests) throws IOException {
-        Path settings = SettingsDraft.write(manifests, values);
+        Path settings = InitSettingsDraft.write(manifests, values);
         System.out.println("written to " + settings + ":");
         System.out.print(Files.readString(settings));
         System.out.println("recommended: ./faultline init --observe " + manifests + valuesOption()
@@ -73,11 +73,11 @@ final class KubernetesInit {
                 Optional.ofNullable(context),
                 Optional.empty(),
                 Objects.requireNonNullElse(toolsImage, ClusterChoice.LOCAL_TOOLS_IMAGE));
-        SettingsDraft.Observed settings = new SettingsDraft.Observed(
+        InitSettingsDraft.Observed settings = new InitSettingsDraft.Observed(
                 new SystemRequest(
                         manifests.toString(), manifests.toString(), choice, values, Optional.empty(), allowed),
                 paths);
-        int code = new StackCheck(classPath, settings.trial(), List.of()).observe(settings.observer());
+        int code = new StackSmokeRun(classPath, settings.trial(), List.of()).observe(settings.observer());
         if (code != ExitCode.VALID) {
             return code;
         }

@@ -2,9 +2,9 @@ package dev.faultline.cli.internal.setup;
 
 import dev.faultline.checkers.catalog.ModelCheck;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.options.Aliases;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.UserDefinedSystems;
+import dev.faultline.cli.internal.options.WorkloadModelAliases;
 import dev.faultline.clients.ClientScheme;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.internal.LineWrapping;
@@ -12,7 +12,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.plugin.internal.Plugins;
-import dev.faultline.harness.run.internal.routing.Routing;
+import dev.faultline.harness.run.internal.routing.RoutingMode;
 import dev.faultline.harness.system.HasBackups;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.table.Table;
@@ -134,17 +134,17 @@ public final class ListCommand implements Callable<Integer> {
                     + (on.isEmpty() ? "your own systems" : String.join(", ", on));
             List<Option> options = new ArrayList<>(workload.options());
             if (workload.canBeRouted(Options.resolve(options, Map.of()))) {
-                options.add(Routing.OPTION);
+                options.add(RoutingMode.OPTION);
             }
-            entries.add(new Entry("workloads", name, about, options, Aliases.model(name)));
+            entries.add(new Entry("workloads", name, about, options, WorkloadModelAliases.model(name)));
         });
         Faults.available().forEach(kind -> entries.add(new Entry("faults", kind.name(), kind.about())));
         systems.forEach((name, system) -> Faults.actions(system)
                 .forEach(kind ->
                         entries.add(new Entry("actions", kind.name(), name + ", " + kind.about(), List.of(), name))));
         ModelCheck.models()
-                .forEach(name -> entries.add(
-                        new Entry("models", name, usage(name), List.of(), Aliases.workload(name, Set.of()))));
+                .forEach(name -> entries.add(new Entry(
+                        "models", name, usage(name), List.of(), WorkloadModelAliases.workload(name, Set.of()))));
         classPath.providerNames().forEach(name -> entries.add(new Entry("providers", name, "--provider " + name)));
         Plugins.byName("client scheme", ClientScheme.class, ClientScheme::name)
                 .forEach((name, scheme) -> entries.add(new Entry("clients", name, scheme.form())));

@@ -10,7 +10,7 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ final class ProbePathSearch {
                 .filter(node -> !entry.contains(node.name()))
                 .toList();
         behind.forEach(node -> system.process(node)
-                .ifPresent(process -> ManagedProcesses.signal(cluster, node, process.pid(), "-KILL")
+                .ifPresent(process -> HasProcessSupervisor.signal(cluster, node, process.pid(), "-KILL")
                         .orThrow()));
         Await.until(
                 Clock.system(),

@@ -48,7 +48,7 @@ public final class ProvisionCommand implements Callable<Integer> {
     boolean all;
 
     @Mixin
-    KubernetesSetup kubernetes = new KubernetesSetup();
+    KubernetesProvisioning kubernetes = new KubernetesProvisioning();
 
     @Override
     public Integer call() {

@@ -32,7 +32,7 @@ class HistoryFilesTest {
         for (String name : names.split(" ")) {
             Files.createFile(folder.resolve(name));
         }
-        List<String> found = HistoryFiles.inside(folder).stream()
+        List<String> found = HistoryFileFinder.inside(folder).stream()
                 .map(file -> file.getFileName().toString())
                 .toList();
         assertThat(String.join(" ", found)).isEqualTo(histories);
@@ -60,21 +60,21 @@ class HistoryFilesTest {
         Files.writeString(folder.resolve("test.json"), "[{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}]");
         Files.createFile(folder.resolve("history.edn"));
 
-        HistoryFiles.requireNoRun(List.of(folder));
-        assertThat(HistoryFiles.inside(folder)).hasSize(2);
+        HistoryFileFinder.requireNoRun(List.of(folder));
+        assertThat(HistoryFileFinder.inside(folder)).hasSize(2);
     }
 
     @Test
     void histories_that_lie_further_down_are_named() throws IOException {
         Path run = Files.createDirectories(folder.resolve("store/registers/2026-01-31"));
         Files.createFile(run.resolve("history.edn"));
-        assertThatThrownBy(() -> HistoryFiles.of(List.of(folder.resolve("store"))))
+        assertThatThrownBy(() -> HistoryFileFinder.of(List.of(folder.resolve("store"))))
                 .hasMessageEndingWith(
                         "ends in .edn, .json or .jsonl; did you mean " + run.resolve("history.edn") + "?");
 
         Path client = Files.createDirectories(folder.resolve("report/client-1"));
         Files.createFile(client.resolve("operations.json"));
-        assertThatThrownBy(() -> HistoryFiles.of(List.of(folder.resolve("report"))))
+        assertThatThrownBy(() -> HistoryFileFinder.of(List.of(folder.resolve("report"))))
                 .hasMessageContaining("join them first: cat " + folder.resolve("report") + "/client-*/operations.json");
     }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.internal.options.ClassPathOption;
-import dev.faultline.cli.internal.run.NightlyTests.Entry;
+import dev.faultline.cli.internal.run.NightlyTestLoader.Entry;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
@@ -47,7 +47,7 @@ class BetweenSystemsTest {
         NightlyRuns runs = new NightlyRuns(new Seed(1), directory, Clock.system(), console);
 
         List<Long> callsSoFar = new ArrayList<>();
-        for (Entry entry : new NightlyTests(matrix, null, new ClassPathOption(), console).entries(new Seed(1))) {
+        for (Entry entry : new NightlyTestLoader(matrix, null, new ClassPathOption(), console).entries(new Seed(1))) {
             assertThat(runs.turn(entry, () -> false).verdict()).isEqualTo("valid");
             callsSoFar.add(Files.size(calls));
         }

@@ -57,7 +57,7 @@ class CheckInMemoryTest {
     private TestExecutor executor(String name, String options) throws IOException {
         String command = "faultline run --nodes 3 --rate 30 --time-limit 12 --seed 1 --system " + options;
         return new TestExecutor(
-                RecordedTest.test(List.of(command.split(" ")), folder),
+                ReplayTestBuilder.test(List.of(command.split(" ")), folder),
                 new SimulationProvider(),
                 new RunFolder(Files.createDirectory(folder.resolve(name))),
                 Clock.system());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Terminal;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.harness.internal.ShellWords;
+import dev.faultline.harness.internal.CommandSplitter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +53,6 @@ class DeepFilesTest {
     void a_recorded_command_may_have_a_very_long_argument() {
         String argument = "a".repeat(100_000);
 
-        assertThat(ShellWords.split("command", "run " + argument)).containsExactly("run", argument);
+        assertThat(CommandSplitter.split("command", "run " + argument)).containsExactly("run", argument);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Terminal;
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.options.Catalogue;
+import dev.faultline.cli.internal.options.PluginCatalogue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class DefaultsTest {
 
     @Test
     void every_built_in_system_has_a_default_workload() {
-        Catalogue.INSTALLED.systems().keySet().forEach(system -> accepted("run --dry-run --system " + system));
+        PluginCatalogue.INSTALLED.systems().keySet().forEach(system -> accepted("run --dry-run --system " + system));
     }
 
     @ParameterizedTest

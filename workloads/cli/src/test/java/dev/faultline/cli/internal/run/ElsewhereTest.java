@@ -38,7 +38,7 @@ class ElsewhereTest {
     @Test
     void a_sweep_has_the_same_outcomes_and_keeps_the_same_runs_wherever_it_is_made() throws Exception {
         List<Outcome> here = outcomes(Sweep.onThisMachine(new SimulationProvider(), Clock.system(), 2), "here");
-        List<Outcome> there = outcomes(SweepElsewhere.on(new MachinesHere(), SweepWorker.class), "there");
+        List<Outcome> there = outcomes(SweepElsewhere.on(new MachinesHere(), RemoteSweepWorker.class), "there");
 
         assertThat(there).hasSize(6).extracting(Outcome::verdict).contains("valid", "invalid");
         assertThat(there)
@@ -74,7 +74,7 @@ class ElsewhereTest {
                 .timeLimit(Duration.ofSeconds(15))
                 .build(new Seed(1));
 
-        List<Outcome> outcomes = SweepElsewhere.on(new MachinesHere(), SweepWorker.class)
+        List<Outcome> outcomes = SweepElsewhere.on(new MachinesHere(), RemoteSweepWorker.class)
                 .executor(folder, outcome -> true)
                 .run(List.of(test).iterator(), outcome -> {});
 
@@ -89,7 +89,7 @@ class ElsewhereTest {
         @Override
         @SuppressWarnings("deprecation") // Workers of release 0.4 must keep working.
         protected dev.faultline.harness.run.Test test(List<String> words) {
-            return RecordedTest.test(words, Path.of("replay.json"));
+            return ReplayTestBuilder.test(words, Path.of("replay.json"));
         }
 
         @Override
@@ -100,7 +100,7 @@ class ElsewhereTest {
 
     @Test
     void a_night_sweeps_its_simulated_tests_and_keeps_what_was_not_expected() throws Exception {
-        List<Night.Ran> runs = night(SweepWorker.class);
+        List<Night.Ran> runs = night(RemoteSweepWorker.class);
 
         assertThat(runs).extracting(Night.Ran::seed).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
         assertThat(runs).extracting(Night.Ran::verdict).contains("valid", "invalid");

@@ -168,7 +168,7 @@ class NightlyCommandTest {
     }
 
     private static List<String> listed(@Nullable String bugs) {
-        return new NightlyTests(null, bugs, new ClassPathOption(), new Console(System.out))
+        return new NightlyTestLoader(null, bugs, new ClassPathOption(), new Console(System.out))
                 .listed().stream().map(listed -> listed.line().text()).toList();
     }
 
@@ -189,7 +189,8 @@ class NightlyCommandTest {
         String test = " --system ../published-bugs/etcd/single.yaml --expect valid\n";
         Path matrix = Files.writeString(folder.resolve("versions.txt"), "VERSION=1.1" + test + "VERSION=2.2" + test);
 
-        assertThat(new NightlyTests(matrix, null, new ClassPathOption(), new Console(System.out)).entries(new Seed(1)))
+        assertThat(new NightlyTestLoader(matrix, null, new ClassPathOption(), new Console(System.out))
+                        .entries(new Seed(1)))
                 .extracting(entry -> entry.options().resolve(new Seed(1)).command())
                 .satisfiesExactly(
                         command -> assertThat(command).contains("VERSION=1.1 "),

@@ -3,14 +3,14 @@ package dev.faultline.cli.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.internal.console.ExitCode;
-import dev.faultline.cli.internal.run.NightlyTests.Entry;
-import dev.faultline.cli.internal.run.NightlyTests.Listed;
+import dev.faultline.cli.internal.run.NightlyTestLoader.Entry;
+import dev.faultline.cli.internal.run.NightlyTestLoader.Listed;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Matrix;
 import dev.faultline.nightly.Night.Ran;
-import dev.faultline.nightly.internal.Expectation;
+import dev.faultline.nightly.internal.SymptomExpectation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -37,18 +37,19 @@ class NightlyRunsTest {
     private Ran turn(String options, String symptom, List<String> imageCommand) throws InterruptedException {
         return turn(
                 options + " --expect invalid",
-                new Expectation(Optional.of(Pattern.compile(symptom)), 3, Optional.empty()),
+                new SymptomExpectation(Optional.of(Pattern.compile(symptom)), 3, Optional.empty()),
                 imageCommand);
     }
 
     private Ran withStall(String options, String signature) throws InterruptedException {
         return turn(
                 options + " --expect valid",
-                new Expectation(Optional.empty(), 1, Optional.of(Pattern.compile(signature))),
+                new SymptomExpectation(Optional.empty(), 1, Optional.of(Pattern.compile(signature))),
                 List.of());
     }
 
-    private Ran turn(String options, Expectation expectation, List<String> imageCommand) throws InterruptedException {
+    private Ran turn(String options, SymptomExpectation expectation, List<String> imageCommand)
+            throws InterruptedException {
         Matrix.Line line = new Matrix.Line(1, options);
         RunCommand command = new RunCommand();
         new CommandLine(command).parseArgs(line.options().toArray(String[]::new));

@@ -55,7 +55,7 @@ class PrintedSettingsTest {
     @Test
     void every_option_of_a_test_is_a_setting_or_says_what_is_tested_and_where() {
         List<String> others = new ArrayList<>(NO_SETTINGS);
-        Stream.of(new ClientOption(), new HostOptions(), new KubernetesOptions())
+        Stream.of(new ClientUrlOption(), new HostOptions(), new KubernetesOptions())
                 .map(PrintedSettingsTest::names)
                 .forEach(others::addAll);
 

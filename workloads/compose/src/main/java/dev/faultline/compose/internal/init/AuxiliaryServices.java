@@ -1,6 +1,6 @@
 package dev.faultline.compose.internal.init;
 
-import dev.faultline.compose.internal.Dependency;
+import dev.faultline.compose.internal.DependsOnCondition;
 import dev.faultline.compose.internal.ProcessSettings;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +79,7 @@ record AuxiliaryServices(List<ServiceClues> services, List<KnownProduct> product
     }
 
     boolean contains(ServiceClues service) {
-        boolean awaited = needs(service).anyMatch(need -> need.condition().equals(Dependency.COMPLETED));
+        boolean awaited = needs(service).anyMatch(need -> need.condition().equals(DependsOnCondition.COMPLETED));
         if (awaited || isTool(service) || collectsTelemetry(service) || service.matches(FAILOVER)) {
             return true;
         }
@@ -335,7 +335,7 @@ record AuxiliaryServices(List<ServiceClues> services, List<KnownProduct> product
                 .toLowerCase(Locale.ROOT);
     }
 
-    private Stream<Dependency> needs(ServiceClues needed) {
+    private Stream<DependsOnCondition> needs(ServiceClues needed) {
         return services.stream()
                 .flatMap(service -> service.service().needs().stream())
                 .filter(need -> need.service().equals(needed.name()));

@@ -33,11 +33,11 @@ record CaddySite(String host, int port, boolean secure, boolean isPublic) {
         Map<String, String> variables = Environment.variables(caddy.service().at());
         return caddy.files().stream()
                 .filter(file -> String.valueOf(file.getFileName()).contains("Caddyfile"))
-                .map(file -> VARIABLE.matcher(ConfigFiles.read(file))
+                .map(file -> VARIABLE.matcher(ServiceConfigReader.read(file))
                         .replaceAll(use -> Matcher.quoteReplacement(variables.getOrDefault(
                                 use.group(1), Objects.requireNonNullElse(use.group(2), "$unknown")))))
                 .flatMap(END::splitAsStream)
-                .map(block -> String.join("\n", ConfigFiles.lines(block).toList()))
+                .map(block -> String.join("\n", ServiceConfigReader.lines(block).toList()))
                 .filter(block -> RegexSearch.has("reverse_proxy|php_fastcgi", block))
                 .flatMap(block -> Stream.of(ADDRESS.matcher(block))
                         .filter(Matcher::lookingAt)

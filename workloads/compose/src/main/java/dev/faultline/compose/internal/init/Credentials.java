@@ -178,7 +178,7 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
     }
 
     private static Stream<Configured> find(Path file, Pattern pattern) {
-        return pattern.matcher(ConfigFiles.read(file))
+        return pattern.matcher(ServiceConfigReader.read(file))
                 .results()
                 .limit(1)
                 .map(match -> new Configured(file, pattern, match.group(1)));

@@ -3,9 +3,9 @@ package dev.faultline.compose.internal.init;
 import dev.faultline.clients.ClientKinds;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
-import dev.faultline.harness.client.internal.OverdueRequests;
+import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.internal.Timeouts;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
@@ -34,15 +34,15 @@ record GetRequest(NamedGroup entry, int port, String host, String path) {
 
     /** Sends it with the client that a run uses. */
     @SuppressWarnings("try") // close() may be interrupted
-    Reply sendTo(Node node, OverdueRequests overdue) {
+    Reply sendTo(Node node, TimedOutConnectionHolder overdue) {
         Map<String, Object> declared = Map.of(
                 "url", "http://{host}:" + port,
                 "probe", "GET " + path,
                 "headers", host.isEmpty() ? Map.of() : Map.of("Host", host));
         TakesOperations clients = (TakesOperations) ClientKinds.of(declared).offered();
         Options none = Options.resolve(List.of(), Map.of());
-        try (ClientProcess client = clients.client(node, none, Timeouts.seconds(2), Path.of(""))) {
-            ((OverdueRequests.Source) client).handOverTo(overdue);
+        try (ClientProcess client = clients.client(node, none, TimeoutScaling.seconds(2), Path.of(""))) {
+            ((TimedOutConnectionHolder.Source) client).handOverTo(overdue);
             Completion reply = client.invoke(new Invocation(0, 0, 0, "probe", null));
             if (reply.outcome() == Completion.Outcome.OK) {
                 return Reply.OK;

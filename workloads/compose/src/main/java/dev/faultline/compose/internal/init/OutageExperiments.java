@@ -1,6 +1,6 @@
 package dev.faultline.compose.internal.init;
 
-import dev.faultline.harness.client.internal.OverdueRequests;
+import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
@@ -85,13 +85,13 @@ record OutageExperiments(Field field, ObservedConnections traffic, BooleanSuppli
 
     /** Hangs up after a timeout, so that the request cannot affect one to another path. */
     private GetRequest.Reply send(GetRequest get) {
-        try (OverdueRequests overdue = new OverdueRequests()) {
+        try (TimedOutConnectionHolder overdue = new TimedOutConnectionHolder()) {
             return send(get, List.of(), overdue);
         }
     }
 
     /** Sends the request to an entry node, preferably one that is not in {@code away}. */
-    private GetRequest.Reply send(GetRequest get, Collection<Node> away, OverdueRequests overdue) {
+    private GetRequest.Reply send(GetRequest get, Collection<Node> away, TimedOutConnectionHolder overdue) {
         requireRunning();
         List<Node> entry = nodes(get.entry());
         return get.sendTo(
@@ -167,7 +167,7 @@ record OutageExperiments(Field field, ObservedConnections traffic, BooleanSuppli
         long min = away.isEmpty() ? 0 : BRIEF.toNanos();
         long held = field.timeout(hold).toNanos();
         Replies replies = new Replies();
-        try (OverdueRequests overdue = new OverdueRequests()) {
+        try (TimedOutConnectionHolder overdue = new TimedOutConnectionHolder()) {
             await(hold.plus(BRIEF).multipliedBy(2), () -> {
                 long sent = field.clock().nanos() - began;
                 boolean ok = send(get, away, overdue) == GetRequest.Reply.OK;

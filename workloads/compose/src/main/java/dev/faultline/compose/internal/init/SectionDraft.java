@@ -73,7 +73,9 @@ public final class SectionDraft {
         listServices(
                 "these services are not part of the system under test, and run without faults",
                 guess.others().stream().filter(other -> !cut.contains(other)).toList());
-        listServices("a run has at most " + NodeLimit.NODES_MAX + " nodes, so these services run without faults", cut);
+        listServices(
+                "a run has at most " + FaultTierSelector.NODES_MAX + " nodes, so these services run without faults",
+                cut);
     }
 
     private void listServices(String statement, List<ServiceClues> services) {

@@ -56,13 +56,13 @@ final class ServiceClues {
     ServiceClues(Service service, Collection<Service> all, Setting top) {
         Setting at = service.at();
         this.builder = builder(at, all);
-        Dockerfile dockerfile = Dockerfile.of(builder);
+        DockerfileStage dockerfile = DockerfileStage.of(builder);
         String given = at.get("image", Setting::text).orElse("");
         String full = (dockerfile.base().isEmpty() ? given : dockerfile.base()).toLowerCase(Locale.ROOT);
         this.service = service;
         this.fullImage = full;
         this.image = lastPart(full);
-        this.source = Dockerfile.context(builder)
+        this.source = DockerfileStage.context(builder)
                 .map(folder -> source(builder, folder) + " " + lastPart(given))
                 .orElseGet(() -> KnownProduct.isRuntime(image) ? mountedProgram(at) : "")
                 .toLowerCase(Locale.ROOT);
@@ -82,13 +82,13 @@ final class ServiceClues {
         dockerfile.variables().forEach((name, value) -> lines.add(name + "=" + value));
         Stream.of("RUN", "COPY")
                 .forEach(kind -> dockerfile.arguments(kind).forEach(words -> lines.add(kind + " " + words)));
-        ConfigFiles.mounts(at).forEach(mount -> lines.add("mount " + mount.target()));
+        ServiceConfigReader.mounts(at).forEach(mount -> lines.add("mount " + mount.target()));
         Map<String, String> variables = new TreeMap<>(dockerfile.variables());
         variables.putAll(Environment.variables(at));
-        this.files = ConfigFiles.of(
+        this.files = ServiceConfigReader.of(
                 at, builder, top, command + "\n" + at.get("healthcheck", Setting::plain) + "\n" + variables.values());
-        Stream.concat(files.stream().map(ConfigFiles::read), ConfigFiles.inline(at, top))
-                .flatMap(ConfigFiles::lines)
+        Stream.concat(files.stream().map(ServiceConfigReader::read), ServiceConfigReader.inline(at, top))
+                .flatMap(ServiceConfigReader::lines)
                 .forEach(lines::add);
         this.addresses = new UnreachableAddresses(service, all);
         this.text = addresses.corrected(expanded(String.join("\n", lines), variables)
@@ -171,7 +171,7 @@ final class ServiceClues {
     }
 
     private static Stream<Path> mounted(Setting service) {
-        return ConfigFiles.mounts(service).stream()
+        return ServiceConfigReader.mounts(service).stream()
                 .filter(mount -> mount.kind().equals("bind") && !mount.target().matches(".*(?:data|logs?)"))
                 .map(MountPoint::path);
     }
@@ -184,10 +184,10 @@ final class ServiceClues {
     private static String source(Setting service, Path context) {
         Path project = service.project().folder().toAbsolutePath().normalize();
         boolean own = !project.startsWith(context.toAbsolutePath().normalize());
-        return (own ? context.normalize().getFileName() + "/" : "") + Dockerfile.name(service);
+        return (own ? context.normalize().getFileName() + "/" : "") + DockerfileStage.name(service);
     }
 
-    private static Stream<String> words(Setting service, String key, Dockerfile dockerfile, String instruction) {
+    private static Stream<String> words(Setting service, String key, DockerfileStage dockerfile, String instruction) {
         return service.get(key, Setting::texts)
                 .map(List::stream)
                 .orElseGet(() -> dockerfile.arguments(instruction).reduce((first, last) -> last).stream());
@@ -220,7 +220,7 @@ final class ServiceClues {
     }
 
     Stream<MountPoint> binds() {
-        return ConfigFiles.mounts(service.at()).stream()
+        return ServiceConfigReader.mounts(service.at()).stream()
                 .filter(mount -> mount.kind().equals("bind"));
     }
 
@@ -318,11 +318,11 @@ final class ServiceClues {
 
     /** The value that its Dockerfile gives a variable; empty if there is none. */
     String builtIn(String variable) {
-        return Dockerfile.of(builder).variables().getOrDefault(variable, "");
+        return DockerfileStage.of(builder).variables().getOrDefault(variable, "");
     }
 
     Optional<Path> dockerfile() {
-        return Dockerfile.path(builder);
+        return DockerfileStage.path(builder);
     }
 
     boolean matches(Pattern pattern) {
@@ -356,7 +356,7 @@ final class ServiceClues {
     }
 
     private List<String> networkNames() {
-        return Optional.of(ConfigFiles.names(service.at(), "networks"))
+        return Optional.of(ServiceConfigReader.names(service.at(), "networks"))
                 .filter(names -> !names.isEmpty())
                 .orElse(List.of("default"));
     }

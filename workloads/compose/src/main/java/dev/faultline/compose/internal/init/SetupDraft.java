@@ -137,7 +137,7 @@ final class SetupDraft {
 
     /** Asks for the files and the data that the nodes seem to lack. */
     void askForInputs() {
-        new MissingFiles(guess).comments().forEach(lines::comment);
+        new MissingConfigFinder(guess).comments().forEach(lines::comment);
         guess.tiers().forEach(tier -> LOADS.forEach(load -> askFor(load, tier)));
         askForMigration();
     }
@@ -262,13 +262,13 @@ final class SetupDraft {
         List<Path> roots = Stream.concat(Stream.of(project), service.dockerfile().map(Path::getParent).stream())
                 .toList();
         return NAMES.matcher(service.text()).replaceAll("") + "\n"
-                + ProjectFiles.files(roots, INSTRUCTIONS).stream()
+                + ProjectScriptFinder.files(roots, INSTRUCTIONS).stream()
                         .filter(file -> programs.contains(String.valueOf(file.getFileName())))
                         // Skip an application's source code, which mentions servers without setting them up.
                         .filter(file -> !KnownProduct.isOwnProgram(service)
                                 || !file.toString().matches(".*\\.(?:py|js)"))
-                        .map(ConfigFiles::read)
-                        .flatMap(ConfigFiles::lines)
+                        .map(ServiceConfigReader::read)
+                        .flatMap(ServiceConfigReader::lines)
                         .collect(Collectors.joining("\n"));
     }
 
@@ -280,8 +280,9 @@ final class SetupDraft {
         }
         return service.dockerfile().isPresent() || !service.command().isEmpty()
                 ? service.command()
-                : ProjectFiles.near(project)
-                        .flatMap(folder -> ConfigFiles.lines(ConfigFiles.read(folder.resolve("Dockerfile"))))
+                : ProjectScriptFinder.near(project)
+                        .flatMap(folder ->
+                                ServiceConfigReader.lines(ServiceConfigReader.read(folder.resolve("Dockerfile"))))
                         .filter(line -> line.startsWith("CMD ") || line.startsWith("ENTRYPOINT "))
                         .collect(Collectors.joining(" "));
     }
@@ -358,11 +359,11 @@ final class SetupDraft {
     /** The project's script or README with such a text. */
     private static Optional<Path> script(Tier tier, Predicate<String> text) {
         Path project = tier.first().service().at().project().path(".");
-        return ProjectFiles.files(List.of(project), INSTRUCTIONS).stream()
+        return ProjectScriptFinder.files(List.of(project), INSTRUCTIONS).stream()
                 .filter(file -> tier.members.stream()
                         .flatMap(member -> member.files().stream())
                         .noneMatch(own -> own.normalize().equals(file.normalize())))
-                .filter(file -> text.test(ConfigFiles.read(file)))
+                .filter(file -> text.test(ServiceConfigReader.read(file)))
                 .min(Comparator.comparing(file ->
                         file.toString().endsWith(".sh") ? 0 : file.toString().endsWith(".md") ? 1 : 2))
                 .map(project::relativize);

@@ -213,7 +213,7 @@ public final class StackObserver {
 
     /** The requests that succeed, those to the likeliest entry first. */
     private List<GetRequest> answering(OutageExperiments stack) {
-        ProbeCandidates candidates = new ProbeCandidates(given, guess.tiers());
+        CandidateHttpRequests candidates = new CandidateHttpRequests(given, guess.tiers());
         List<NamedGroup> servers =
                 seen.groups().stream().filter(group -> !group.tier().isStore()).toList();
         for (NamedGroup group : servers) {

@@ -333,7 +333,7 @@ final class Tier {
         common.removeIf(folder -> (known.isEmpty() || first().fullImage().contains("bitnami"))
                 ? !DATA.matcher(folder).matches() || !mayHoldData(folder)
                 : known.stream().noneMatch(directory -> (directory + "/").startsWith(folder + "/")));
-        boolean another = ConfigFiles.mounts(first().service().at()).stream()
+        boolean another = ServiceConfigReader.mounts(first().service().at()).stream()
                 .filter(point -> point.kind().equals("volume") && !point.readOnly())
                 .map(MountPoint::target)
                 // A container in a secondary role often has an unused volume for the product's main role.
@@ -353,7 +353,7 @@ final class Tier {
     }
 
     private static List<String> folders(ServiceClues member) {
-        return ConfigFiles.mounts(member.service().at()).stream()
+        return ServiceConfigReader.mounts(member.service().at()).stream()
                 .filter(point -> !point.readOnly() && !point.kind().equals("tmpfs"))
                 .map(MountPoint::target)
                 .filter(target -> !target.matches(".*\\.[a-z]+"))

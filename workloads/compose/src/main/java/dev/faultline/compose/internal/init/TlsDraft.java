@@ -29,14 +29,14 @@ record TlsDraft(ServiceClues server, YamlLines lines) {
     /** A server does not start without its certificate, and projects rarely publish that. */
     void askForMissingFiles() {
         Setting service = server.service().at();
-        Stream<Path> copied = Dockerfile.context(service).stream()
-                .flatMap(context -> Dockerfile.of(service)
+        Stream<Path> copied = DockerfileStage.context(service).stream()
+                .flatMap(context -> DockerfileStage.of(service)
                         .copied()
                         .filter(source -> source.matches("[\\w./-]+\\.(?:pem|crt|cer|key)"))
-                        .flatMap(source -> ConfigFiles.resolve(context, source).stream()));
+                        .flatMap(source -> ServiceConfigReader.resolve(context, source).stream()));
         // A missing file that is mounted by itself has a comment already.
         Stream<Path> inDirectories = mounted(SERVED)
-                .filter(file -> ConfigFiles.mounts(service).stream()
+                .filter(file -> ServiceConfigReader.mounts(service).stream()
                         .noneMatch(mount ->
                                 mount.kind().equals("bind") && mount.path().equals(file)));
         Stream.concat(copied, inDirectories)
@@ -72,12 +72,11 @@ record TlsDraft(ServiceClues server, YamlLines lines) {
     /** Where the project would have the file that this setting of the server names. */
     private Stream<Path> mounted(Pattern pattern) {
         return server.find(pattern).stream()
-                .flatMap(named -> ConfigFiles.mounts(server.service().at()).stream()
+                .flatMap(named -> ServiceConfigReader.mounts(server.service().at()).stream()
                         .filter(mount -> mount.kind().equals("bind"))
-                        .flatMap(
-                                mount -> inside(named, mount.target())
-                                        .flatMap(rest -> ConfigFiles.resolve(mount.path(), rest))
-                                        .stream()));
+                        .flatMap(mount -> inside(named, mount.target())
+                                .flatMap(rest -> ServiceConfigReader.resolve(mount.path(), rest))
+                                .stream()));
     }
 
     private String fromProject(Path file) {

@@ -65,7 +65,7 @@ record TopologyGuess(
                 chosen.addAll(tier.reach());
             }
         }
-        List<Tier> tiers = NodeLimit.fit(chosen);
+        List<Tier> tiers = FaultTierSelector.fit(chosen);
         List<Tier> cut = chosen.stream().filter(tier -> !tiers.contains(tier)).toList();
         List<Tier> rivals = TierCallGraph.uncalled(all).stream()
                 .filter(tier -> !tier.equals(entry) && canBeEntry(tier, all, services))

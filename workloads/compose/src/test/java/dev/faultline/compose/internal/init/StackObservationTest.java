@@ -140,12 +140,12 @@ class StackObservationTest {
 
     @Test
     void an_openapi_document_gives_the_harmless_gets_without_parameters() {
-        assertThat(ProbeCandidates.documented("""
+        assertThat(CandidateHttpRequests.documented("""
                 {"servers": [{"url": "https://shop.test/v2/"}], "paths": {
                   "/rows": {"get": {"parameters": [{"name": "limit"}]}}, "/rows/{id}": {"get": {}}, "/new": {"post": {}},
                   "/search": {"get": {"parameters": [{"name": "q", "required": true}]}}, "/reset": {"get": {}}}}
                 """)).containsExactly("/v2/rows");
         assertThat(List.of("", "<html>", "[]", "null", "{\"paths\": 1}"))
-                .allMatch(text -> ProbeCandidates.documented(text).isEmpty());
+                .allMatch(text -> CandidateHttpRequests.documented(text).isEmpty());
     }
 }

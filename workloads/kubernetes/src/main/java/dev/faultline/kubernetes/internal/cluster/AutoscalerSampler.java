@@ -2,9 +2,9 @@ package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.store.ScalingFigures;
-import dev.faultline.kubernetes.internal.disruption.Workload;
+import dev.faultline.kubernetes.internal.disruption.WorkloadHandle;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
-import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -21,7 +21,7 @@ public final class AutoscalerSampler {
     private record Count(long nanos, String workload, String kind, long pods) {}
 
     private final SharedNodeContext site;
-    private final List<Controller> scaled;
+    private final List<PodController> scaled;
 
     /**
      * Whether clients connect through a Service. Pod counts are reported only then, because otherwise no client reaches
@@ -70,8 +70,8 @@ public final class AutoscalerSampler {
     }
 
     synchronized void count() {
-        for (Controller controller : scaled) {
-            add(controller, ScalingFigures.WANTED, new Workload(site.client(), controller).replicas());
+        for (PodController controller : scaled) {
+            add(controller, ScalingFigures.WANTED, new WorkloadHandle(site.client(), controller).replicas());
             add(
                     controller,
                     ScalingFigures.READY,
@@ -81,7 +81,7 @@ public final class AutoscalerSampler {
         }
     }
 
-    private void add(Controller controller, String kind, long pods) {
+    private void add(PodController controller, String kind, long pods) {
         if (!Long.valueOf(pods).equals(latest.put(List.of(controller.name(), kind), pods))) {
             counts.add(new Count(site.clock().nanos(), controller.name(), kind, pods));
         }

@@ -4,8 +4,8 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.PodTemplates;
-import dev.faultline.kubernetes.internal.safety.ManifestGuard;
-import dev.faultline.kubernetes.internal.safety.Watchdog;
+import dev.faultline.kubernetes.internal.safety.ManifestScopeGuard;
+import dev.faultline.kubernetes.internal.safety.WatchdogClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param allowed what the manifests may have beyond the run's namespace
  */
-record ClusterStart(RunNamespace namespace, TestedSystem subject, List<String> allowed, Diagnostics.Output output) {
+record ClusterStart(RunNamespace namespace, TestedSystem subject, List<String> allowed, PodDiagnostics.Output output) {
     private static final Duration NOTE_INTERVAL = Duration.ofSeconds(1);
 
     /**
@@ -34,7 +34,7 @@ record ClusterStart(RunNamespace namespace, TestedSystem subject, List<String> a
         try {
             namespace.open();
             PodWatch pods = namespace.keep(new PodWatch(namespace));
-            Diagnostics diagnostics = new Diagnostics(namespace, pods, subject, output);
+            PodDiagnostics diagnostics = new PodDiagnostics(namespace, pods, subject, output);
             try {
                 return start(pods, diagnostics, cluster);
             } catch (RuntimeException e) {
@@ -51,28 +51,29 @@ record ClusterStart(RunNamespace namespace, TestedSystem subject, List<String> a
     }
 
     private Cluster start(
-            PodWatch pods, Diagnostics diagnostics, BiFunction<SharedNodeContext, List<Pod>, Cluster> cluster) {
+            PodWatch pods, PodDiagnostics diagnostics, BiFunction<SharedNodeContext, List<Pod>, Cluster> cluster) {
         List<HasMetadata> objects = subject.installation().objects().apply(namespace.name());
         diagnostics.maskSecrets();
         diagnostics.storeManifests(objects);
-        Optional<Installer> installer = namespace.attached()
+        Optional<ManifestInstaller> installer = namespace.attached()
                 ? Optional.empty()
-                : Optional.of(new Installer(
+                : Optional.of(new ManifestInstaller(
                         namespace,
                         subject,
-                        ManifestGuard.of(Optional.of(namespace.anywhere()), allowed, objects),
+                        ManifestScopeGuard.of(Optional.of(namespace.anywhere()), allowed, objects),
                         objects));
-        installer.ifPresent(Installer::createPullSecrets);
+        installer.ifPresent(ManifestInstaller::createPullSecrets);
         List<String> pullSecrets =
                 pullSecrets(Stream.concat(objects.stream(), pods.all().stream().filter(subject::owns)));
         HarnessNetworkPolicies traffic = new HarnessNetworkPolicies(namespace.client());
-        Watchdog watchdog = namespace.startWatchdog(pullSecrets, owner -> traffic.admit(owner, List.of(), List.of()));
+        WatchdogClient watchdog =
+                namespace.startWatchdog(pullSecrets, owner -> traffic.admit(owner, List.of(), List.of()));
         RelayPod relay = new RelayPod(namespace, pods, watchdog.owner(), pullSecrets);
 
         Runnable stopNotes = namespace.repeat(NOTE_INTERVAL, diagnostics::noteStuckPod);
         List<Pod> ready;
         try {
-            installer.ifPresent(Installer::createOthers);
+            installer.ifPresent(ManifestInstaller::createOthers);
             ready = new PodAssignment(pods, subject).awaitReady();
         } finally {
             stopNotes.run();

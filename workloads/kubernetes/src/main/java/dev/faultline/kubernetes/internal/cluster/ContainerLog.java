@@ -1,8 +1,8 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.internal.LineSplitter;
-import dev.faultline.harness.internal.StampedLine;
-import dev.faultline.harness.internal.TimedLog;
+import dev.faultline.harness.internal.TimestampedLogLine;
+import dev.faultline.harness.internal.TimestampedLogWriter;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
@@ -23,7 +23,7 @@ final class ContainerLog implements AutoCloseable {
 
     private final KubernetesClient client;
     private final String container;
-    private final Deque<StampedLine> lines = new ArrayDeque<>();
+    private final Deque<TimestampedLogLine> lines = new ArrayDeque<>();
     private final List<Consumer<String>> followers = new CopyOnWriteArrayList<>();
     private final Map<String, LogWatch> watches = new ConcurrentHashMap<>();
 
@@ -51,7 +51,7 @@ final class ContainerLog implements AutoCloseable {
     }
 
     private void add(String stamped) {
-        StampedLine line = StampedLine.of(stamped);
+        TimestampedLogLine line = TimestampedLogLine.of(stamped);
         synchronized (lines) {
             if (lines.size() == LINES_MAX) {
                 lines.removeFirst();
@@ -62,12 +62,13 @@ final class ContainerLog implements AutoCloseable {
     }
 
     void copy(int count, OutputStream to) throws IOException {
-        List<StampedLine> last;
+        List<TimestampedLogLine> last;
         synchronized (lines) {
             last = lines.stream().skip(Math.max(0, lines.size() - count)).toList();
         }
-        for (StampedLine line : last) {
-            TimedLog.writeLine(to, new StampedLine(line.time(), line.text() + "\n"), StandardCharsets.UTF_8);
+        for (TimestampedLogLine line : last) {
+            TimestampedLogWriter.writeLine(
+                    to, new TimestampedLogLine(line.time(), line.text() + "\n"), StandardCharsets.UTF_8);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.faultline.kubernetes.internal.cluster;
 
-import dev.faultline.kubernetes.internal.pods.Controller;
-import dev.faultline.kubernetes.internal.pods.Images;
+import dev.faultline.kubernetes.internal.pods.ImageReferences;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import dev.faultline.kubernetes.internal.safety.UndoPatch;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -30,12 +30,12 @@ final class ContainerRestartBlocker {
     private boolean held;
     private boolean starting;
 
-    ContainerRestartBlocker(SharedNodeContext site, Pod pod, Controller controller) {
+    ContainerRestartBlocker(SharedNodeContext site, Pod pod, PodController controller) {
         this.site = site;
         this.pod = pod;
         this.container = controller.container();
-        this.keepsName = controller.kind() == Controller.Kind.PODS;
-        this.image = Images.name(pod, container);
+        this.keepsName = controller.kind() == PodController.Kind.PODS;
+        this.image = ImageReferences.name(pod, container);
         this.original = UndoPatch.image(pod, container, image);
     }
 
@@ -63,7 +63,7 @@ final class ContainerRestartBlocker {
             String name = site.pods()
                     .now(pod)
                     .filter(now -> !keepsName)
-                    .map(now -> Images.respelled(now, container, image))
+                    .map(now -> ImageReferences.respelled(now, container, image))
                     .orElse(image);
             UndoPatch.image(pod, container, name).apply(site.client());
             held = false;

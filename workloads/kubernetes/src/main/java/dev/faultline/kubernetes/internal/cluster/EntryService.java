@@ -1,6 +1,6 @@
 package dev.faultline.kubernetes.internal.cluster;
 
-import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -49,7 +49,7 @@ final class EntryService {
     }
 
     /** The load writes data, so it must not reach a workload that the user has not named. A pod that has ended gets no traffic. */
-    static void requireOnlyPodsOf(List<Controller> controllers, Service service, List<Pod> pods) {
+    static void requireOnlyPodsOf(List<PodController> controllers, Service service, List<Pod> pods) {
         for (Pod pod : pods) {
             if (ServiceAddress.selects(service, pod)
                     && !PodWatch.hasEnded(pod)

@@ -1,9 +1,9 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
-import dev.faultline.kubernetes.internal.pods.Controller;
-import dev.faultline.kubernetes.internal.pods.HarnessPods;
-import dev.faultline.kubernetes.internal.pods.Selectors;
+import dev.faultline.kubernetes.internal.pods.HelperPodSpec;
+import dev.faultline.kubernetes.internal.pods.LabelSelectors;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -47,13 +47,13 @@ final class HarnessNetworkPolicies {
      *
      * @param nodes empty while the system has no pods
      */
-    void admit(OwnerReference owner, List<Controller> controllers, List<Pod> nodes) {
+    void admit(OwnerReference owner, List<PodController> controllers, List<Pod> nodes) {
         List<NetworkPolicySpec> theirs =
                 ApiRequests.ifAllowed(() ->
                                 client.network().v1().networkPolicies().list().getItems())
                         .orElse(List.of())
                         .stream()
-                        .filter(policy -> !policy.getMetadata().getLabels().containsKey(HarnessPods.ROLE))
+                        .filter(policy -> !policy.getMetadata().getLabels().containsKey(HelperPodSpec.ROLE))
                         .map(NetworkPolicy::getSpec)
                         .toList();
         Stream.concat(
@@ -62,7 +62,7 @@ final class HarnessNetworkPolicies {
                 .forEach(spec -> client.resource(new NetworkPolicyBuilder()
                                 .withNewMetadata()
                                 .withGenerateName("faultline-")
-                                .addToLabels(HarnessPods.ROLE, "traffic")
+                                .addToLabels(HelperPodSpec.ROLE, "traffic")
                                 .withOwnerReferences(owner)
                                 .endMetadata()
                                 .withSpec(spec)
@@ -76,34 +76,34 @@ final class HarnessNetworkPolicies {
         NetworkPolicyPeer namespace = peer(new LabelSelector());
         return Stream.of(
                 new NetworkPolicySpecBuilder()
-                        .withPodSelector(own(HarnessPods.RELAY))
+                        .withPodSelector(own(HelperPodSpec.RELAY))
                         .withPolicyTypes(INGRESS, EGRESS)
                         .withIngress(new NetworkPolicyIngressRule(List.of(), List.of(sshPort())))
                         .withEgress(new NetworkPolicyEgressRule(List.of(), List.of(namespace)))
                         .build(),
                 new NetworkPolicySpecBuilder()
-                        .withPodSelector(own(HarnessPods.WATCHDOG))
+                        .withPodSelector(own(HelperPodSpec.WATCHDOG))
                         .withPolicyTypes(EGRESS)
                         .withEgress(new NetworkPolicyEgressRule())
                         .build());
     }
 
     private static Stream<NetworkPolicySpec> forNodes(
-            List<NetworkPolicySpec> theirs, List<Controller> controllers, List<Pod> nodes) {
+            List<NetworkPolicySpec> theirs, List<PodController> controllers, List<Pod> nodes) {
         List<NetworkPolicyPeer> peers = controllers.stream()
-                .map(Controller::selector)
+                .map(PodController::selector)
                 .map(HarnessNetworkPolicies::peer)
                 .toList();
-        List<NetworkPolicyPeer> relay = List.of(peer(own(HarnessPods.RELAY)));
+        List<NetworkPolicyPeer> relay = List.of(peer(own(HelperPodSpec.RELAY)));
         List<NetworkPolicySpec> ours = new ArrayList<>();
         for (NetworkPolicySpec policy : theirs) {
             LabelSelector isolated = Objects.requireNonNullElseGet(policy.getPodSelector(), LabelSelector::new);
-            for (Controller controller : controllers) {
-                if (nodes.stream().noneMatch(pod -> controller.owns(pod) && Selectors.matches(isolated, pod))) {
+            for (PodController controller : controllers) {
+                if (nodes.stream().noneMatch(pod -> controller.owns(pod) && LabelSelectors.matches(isolated, pod))) {
                     continue;
                 }
                 NetworkPolicySpecBuilder spec = new NetworkPolicySpecBuilder()
-                        .withPodSelector(Selectors.both(isolated, controller.selector()))
+                        .withPodSelector(LabelSelectors.both(isolated, controller.selector()))
                         .withPolicyTypes(policy.getPolicyTypes());
                 if (policy.getPolicyTypes().contains(INGRESS)) {
                     spec.withIngress(
@@ -126,7 +126,7 @@ final class HarnessNetworkPolicies {
     }
 
     private static LabelSelector own(String role) {
-        return new LabelSelector(List.of(), Map.of(HarnessPods.ROLE, role));
+        return new LabelSelector(List.of(), Map.of(HelperPodSpec.ROLE, role));
     }
 
     private static NetworkPolicyPeer peer(LabelSelector pods) {

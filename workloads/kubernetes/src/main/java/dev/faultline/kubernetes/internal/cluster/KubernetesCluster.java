@@ -24,14 +24,14 @@ import dev.faultline.harness.metrics.TellsEvents;
 import dev.faultline.harness.net.Network;
 import dev.faultline.harness.store.NodeEvent;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.harness.system.internal.ManagedProcesses;
+import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import dev.faultline.kubernetes.internal.disruption.ClusterEvents;
-import dev.faultline.kubernetes.internal.disruption.LivenessRestarts;
+import dev.faultline.kubernetes.internal.disruption.LivenessRestartRecorder;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
-import dev.faultline.kubernetes.internal.pods.Controller;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import dev.faultline.kubernetes.internal.safety.HasWatchdog;
-import dev.faultline.kubernetes.internal.safety.Watchdog;
+import dev.faultline.kubernetes.internal.safety.WatchdogClient;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -59,7 +59,7 @@ final class KubernetesCluster
                 OutlivesRun,
                 HasWatchdog,
                 Guests,
-                ManagedProcesses,
+                HasProcessSupervisor,
                 InjectsFaults,
                 TellsEvents,
                 ForeignServices.Labelled {
@@ -71,7 +71,7 @@ final class KubernetesCluster
     private final PodNetwork network;
     private final PodRebinder succession;
     private final ClusterEvents events;
-    private final PodDisks disks;
+    private final PodFaultDiskMounter disks;
     private final AutoscalerSampler autoscaling;
 
     /** Whether containers of tools are added to the pods. */
@@ -104,7 +104,7 @@ final class KubernetesCluster
             nodes.add(new PodNode(site, member, subject.controllerOf(member).of(pod), pod, settings));
         }
         subject.service().ifPresent(service -> EntryService.route(site, service, nodes));
-        EarlierData data = new EarlierData(client(), namespace(), subject);
+        LeftoverTestData data = new LeftoverTestData(client(), namespace(), subject);
         if (attached()) {
             data.remove(nodes);
         }
@@ -113,7 +113,7 @@ final class KubernetesCluster
         this.events = site.namespace()
                 .keep(new ClusterEvents(site.client(), event -> site.pods().concerns(subject, event), site.clock()));
         this.network = new PodNetwork(site, tools ? List.copyOf(nodes) : List.of(), ports);
-        this.disks = new PodDisks(site, subject);
+        this.disks = new PodFaultDiskMounter(site, subject);
         if (failingDisks) {
             disks.mount(nodes);
         }
@@ -180,12 +180,12 @@ final class KubernetesCluster
     }
 
     @Override
-    public Watchdog watchdog() {
+    public WatchdogClient watchdog() {
         return site.watchdog();
     }
 
     @Override
-    public Controller controller(String node) {
+    public PodController controller(String node) {
         return of(node).controller();
     }
 
@@ -215,7 +215,7 @@ final class KubernetesCluster
                             node
                                     + " runs another image than before, so its tag has moved and the run injects no more faults");
                 });
-        return succession.during(() -> new PodReplacementInjection(
+        return succession.during(() -> new PodReplacementWrapper(
                 fault, field, succession, network, site.pods(), nodes, () -> withDisks(fault, field)));
     }
 
@@ -230,7 +230,7 @@ final class KubernetesCluster
                 disks.mount(onDisk).stream().map(node -> node.member().node()).collect(Collectors.toSet());
         onDisk.forEach(node -> node.pod().diskStalls(stalls));
         try {
-            return new LivenessRestarts(fault, field, events, restarted, () -> withClockMargin(fault, field));
+            return new LivenessRestartRecorder(fault, field, events, restarted, () -> withClockMargin(fault, field));
         } finally {
             onDisk.forEach(node -> node.pod().diskStalls(false));
         }
@@ -258,7 +258,7 @@ final class KubernetesCluster
                 .max()
                 .orElse(0);
         Injection injection = fault.inject(field);
-        return uncertainty > 0 && KubernetesSource.ON_NETWORK.contains(fault.kind())
+        return uncertainty > 0 && KubernetesProviderSource.ON_NETWORK.contains(fault.kind())
                 ? new ClockMarginInjection(injection, Duration.ofNanos(uncertainty))
                 : injection;
     }
@@ -267,7 +267,7 @@ final class KubernetesCluster
     @Override
     public List<String> restore(Field field) {
         List<FaultKind> kinds = new ArrayList<>(Faults.ALL);
-        kinds.removeIf(kind -> !network.hasTools() || !KubernetesSource.BY_TOOLS.contains(kind.name()));
+        kinds.removeIf(kind -> !network.hasTools() || !KubernetesProviderSource.BY_TOOLS.contains(kind.name()));
         Collections.reverse(kinds);
         return kinds.stream().flatMap(kind -> kind.restore(field).stream()).toList();
     }
@@ -336,7 +336,7 @@ final class KubernetesCluster
     @Override
     public String standing() {
         String renamed = nodes.stream()
-                .filter(node -> node.controller().kind() == Controller.Kind.PODS
+                .filter(node -> node.controller().kind() == PodController.Kind.PODS
                         && !node.toString().equals(node.pod().name()))
                 .map(node -> "; " + node + " is the pod " + node.pod().name())
                 .collect(Collectors.joining());
@@ -373,7 +373,7 @@ final class KubernetesCluster
         environment.put("kubernetes", client().getKubernetesVersion().getGitVersion());
         environment.put("namespace", namespace());
         for (PodNode node : nodes) {
-            BoundPod pod = node.pod();
+            PodWithTools pod = node.pod();
             String image = pod.now()
                     .flatMap(now -> PodWatch.status(now, node.controller().container()))
                     .map(ContainerStatus::getImageID)
@@ -397,7 +397,7 @@ final class KubernetesCluster
 
     @Override
     public Resources resources() {
-        return new PodResources(node -> of(node.name()).pod());
+        return new PodCgroupLimits(node -> of(node.name()).pod());
     }
 
     @Override

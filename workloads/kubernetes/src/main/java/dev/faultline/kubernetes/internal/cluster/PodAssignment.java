@@ -3,7 +3,7 @@ package dev.faultline.kubernetes.internal.cluster;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -31,10 +31,10 @@ record PodAssignment(PodWatch pods, TestedSystem subject) {
                 subject.startsWithin(),
                 PodWatch::unready,
                 " (starts-within sets this limit)");
-        for (Controller controller : subject.ofNodes()) {
+        for (PodController controller : subject.ofNodes()) {
             List<Pod> selected = pods.of(controller);
             long count = found.stream().filter(controller::owns).count();
-            if (controller.kind() == Controller.Kind.PODS && selected.size() > count) {
+            if (controller.kind() == PodController.Kind.PODS && selected.size() > count) {
                 throw new RejectedInputException(
                         "pods: the count of " + controller.name() + " is " + count + ", but its selector matches "
                                 + selected.stream().map(PodWatch::name).collect(Collectors.joining(" ")));
@@ -73,7 +73,7 @@ record PodAssignment(PodWatch pods, TestedSystem subject) {
                 () -> {
                     List<Pod> chosen = new ArrayList<>();
                     for (Topology.Member member : members) {
-                        Controller controller = subject.controllerOf(member);
+                        PodController controller = subject.controllerOf(member);
                         String own = earlier.getOrDefault(member, "");
                         Function<Pod, Optional<String>> why = pod -> obstacle.apply(pod, container(controller, pod));
                         Optional<Pod> pod = candidates(member, taken)
@@ -103,7 +103,7 @@ record PodAssignment(PodWatch pods, TestedSystem subject) {
                 () -> "after " + Excerpts.seconds(timeout) + hint + ", " + missing.get());
     }
 
-    private static String container(Controller controller, Pod pod) {
+    private static String container(PodController controller, Pod pod) {
         String name = controller.of(pod).container();
         List<String> names =
                 pod.getSpec().getContainers().stream().map(Container::getName).toList();
@@ -116,10 +116,10 @@ record PodAssignment(PodWatch pods, TestedSystem subject) {
 
     /** A StatefulSet names its pods, and other pods are interchangeable. */
     private Stream<Pod> candidates(Topology.Member member, Set<String> taken) {
-        Controller controller = subject.controllerOf(member);
+        PodController controller = subject.controllerOf(member);
         return pods.of(controller).stream()
                 .filter(pod -> !taken.contains(pod.getMetadata().getUid()))
-                .filter(pod -> controller.kind() != Controller.Kind.STATEFULSET
+                .filter(pod -> controller.kind() != PodController.Kind.STATEFULSET
                         || PodWatch.name(pod).equals(member.name()));
     }
 }

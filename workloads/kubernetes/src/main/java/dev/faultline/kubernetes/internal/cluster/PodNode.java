@@ -7,8 +7,8 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
-import dev.faultline.kubernetes.internal.pods.Controller;
-import dev.faultline.kubernetes.internal.pods.Images;
+import dev.faultline.kubernetes.internal.pods.ImageReferences;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
@@ -29,20 +29,25 @@ import java.util.concurrent.TimeoutException;
 final class PodNode implements AutoCloseable {
     private final SharedNodeContext site;
     private final Topology.Member member;
-    private final Controller controller;
+    private final PodController controller;
     private final ContainerLog log;
-    private final Map<Integer, Tunnel> tunnels = new ConcurrentHashMap<>();
+    private final Map<Integer, PortForwardTunnel> tunnels = new ConcurrentHashMap<>();
     private final Map<Integer, InetSocketAddress> throughService = new ConcurrentHashMap<>();
     private final Node node;
     private final Pod first;
-    private volatile BoundPod bound;
+    private volatile PodWithTools bound;
 
-    PodNode(SharedNodeContext site, Topology.Member member, Controller controller, Pod pod, ForeignServices settings) {
+    PodNode(
+            SharedNodeContext site,
+            Topology.Member member,
+            PodController controller,
+            Pod pod,
+            ForeignServices settings) {
         this.site = site;
         this.member = member;
         this.first = pod;
         this.controller = controller;
-        this.bound = new BoundPod(site, pod, controller);
+        this.bound = new PodWithTools(site, pod, controller);
         this.log = new ContainerLog(site.client(), controller.container());
         this.node = new Node(
                 member.node(),
@@ -73,11 +78,11 @@ final class PodNode implements AutoCloseable {
         return member;
     }
 
-    Controller controller() {
+    PodController controller() {
         return controller;
     }
 
-    BoundPod pod() {
+    PodWithTools pod() {
         return bound;
     }
 
@@ -86,8 +91,8 @@ final class PodNode implements AutoCloseable {
     }
 
     void bind(Pod successor) {
-        BoundPod old = bound;
-        bound = new BoundPod(site, successor, controller);
+        PodWithTools old = bound;
+        bound = new PodWithTools(site, successor, controller);
         old.close();
     }
 
@@ -119,7 +124,7 @@ final class PodNode implements AutoCloseable {
     /** Whether it runs another image than at the start of the run. */
     boolean hasOtherImage() {
         return bound.now()
-                .filter(now -> Images.differ(first, now, controller.container()))
+                .filter(now -> ImageReferences.differ(first, now, controller.container()))
                 .isPresent();
     }
 

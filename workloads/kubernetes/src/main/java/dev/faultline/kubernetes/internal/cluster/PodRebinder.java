@@ -33,7 +33,7 @@ record PodRebinder(SharedNodeContext site, PodAssignment placement, List<PodNode
         Supplier<List<String>> lingering = () -> moved.stream()
                 .map(PodNode::pod)
                 .filter(pod -> pod.now().isPresent())
-                .map(BoundPod::name)
+                .map(PodWithTools::name)
                 .toList();
         site.pods()
                 .await(

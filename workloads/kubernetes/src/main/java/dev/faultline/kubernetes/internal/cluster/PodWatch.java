@@ -4,7 +4,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
-import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -75,7 +75,7 @@ final class PodWatch implements AutoCloseable {
     }
 
     /** The controller's pods that have not ended and are not being deleted, the oldest first. */
-    List<Pod> of(Controller controller) {
+    List<Pod> of(PodController controller) {
         return all().stream()
                 .filter(pod -> controller.owns(pod) && !pod.isMarkedForDeletion() && !hasEnded(pod))
                 .sorted(Comparator.comparing((Pod pod) -> pod.getMetadata().getCreationTimestamp())

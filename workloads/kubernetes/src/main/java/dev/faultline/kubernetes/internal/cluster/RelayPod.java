@@ -4,7 +4,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
 import dev.faultline.harness.cluster.ssh.SshShell;
-import dev.faultline.kubernetes.internal.pods.HarnessPods;
+import dev.faultline.kubernetes.internal.pods.HelperPodSpec;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -25,9 +25,9 @@ import java.util.function.Supplier;
  */
 final class RelayPod {
     static final int SSH_PORT = ProxiedNetwork.SSH_IN_PODS.get(0);
-    static final Map<String, String> LABELS = Map.of(HarnessPods.ROLE, HarnessPods.RELAY);
+    static final Map<String, String> LABELS = Map.of(HelperPodSpec.ROLE, HelperPodSpec.RELAY);
 
-    private static final String CONTAINER = HarnessPods.RELAY;
+    private static final String CONTAINER = HelperPodSpec.RELAY;
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
 
     private final RunNamespace namespace;
@@ -43,23 +43,23 @@ final class RelayPod {
         PodResource resource = namespace.client().pods().withName(PodWatch.name(pod));
         namespace.keep(() -> resource.withGracePeriod(0).delete());
         pods.await(REPLY_TIMEOUT, () -> pods.now(pod), () -> "the API server does not list the relay pod");
-        String hostKey =
-                ToolsScript.awaitServer(namespace, pods, pod, CONTAINER).hostKey();
+        String hostKey = ToolsContainerCommand.awaitServer(namespace, pods, pod, CONTAINER)
+                .hostKey();
         address = pods.await(
                 REPLY_TIMEOUT,
                 () -> pods.now(pod).map(now -> now.getStatus().getPodIP()),
                 () -> "the relay pod has no address");
-        Tunnel forwarded =
-                namespace.keep(new Tunnel(connection -> resource.portForward(SSH_PORT, connection, connection)));
+        PortForwardTunnel forwarded = namespace.keep(
+                new PortForwardTunnel(connection -> resource.portForward(SSH_PORT, connection, connection)));
         // Two connections, so that the load cannot hold up the commands that heal a fault.
         control = namespace.keep(login(CONTAINER, forwarded, CONTAINER, hostKey));
         load = namespace.keep(login(CONTAINER, forwarded, CONTAINER, hostKey));
     }
 
     private Pod pod(OwnerReference owner, List<String> pullSecrets) {
-        Container container = HarnessPods.container(
+        Container container = HelperPodSpec.container(
                         CONTAINER, namespace.choice().toolsImage())
-                .withCommand(ToolsScript.command("relay", List.of(SSH_PORT), identity, List.of()))
+                .withCommand(ToolsContainerCommand.command("relay", List.of(SSH_PORT), identity, List.of()))
                 .build();
         return new PodBuilder()
                 .withNewMetadata()
@@ -67,7 +67,7 @@ final class RelayPod {
                 .withLabels(LABELS)
                 .withOwnerReferences(owner)
                 .endMetadata()
-                .withSpec(HarnessPods.spec(namespace.client(), container, pullSecrets)
+                .withSpec(HelperPodSpec.spec(namespace.client(), container, pullSecrets)
                         .withRestartPolicy("Never")
                         .withAutomountServiceAccountToken(false)
                         .build())
@@ -89,22 +89,22 @@ final class RelayPod {
     }
 
     /** A tunnel for Faultline's own commands. The target is asked for each connection, and is empty while there is none. */
-    Tunnel forControl(Supplier<Optional<InetSocketAddress>> target) {
+    PortForwardTunnel forControl(Supplier<Optional<InetSocketAddress>> target) {
         return tunnel(control, target);
     }
 
     /** As {@link #forControl}, for clients. */
-    Tunnel forLoad(Supplier<Optional<InetSocketAddress>> target) {
+    PortForwardTunnel forLoad(Supplier<Optional<InetSocketAddress>> target) {
         return tunnel(load, target);
     }
 
-    private Tunnel tunnel(SshShell carrier, Supplier<Optional<InetSocketAddress>> target) {
-        return namespace.keep(new Tunnel(connection -> carrier.relay(
+    private PortForwardTunnel tunnel(SshShell carrier, Supplier<Optional<InetSocketAddress>> target) {
+        return namespace.keep(new PortForwardTunnel(connection -> carrier.relay(
                 connection.socket(), target.get().orElseThrow(() -> new IOException("the pod is gone")))));
     }
 
     /** A shell in the container at the other end of a tunnel. */
-    SshShell login(String title, Tunnel tunnel, String user, String hostKey) {
+    SshShell login(String title, PortForwardTunnel tunnel, String user, String hostKey) {
         InetSocketAddress entrance = tunnel.entrance();
         SshShell shell = new SshShell(
                 title, entrance.getHostString(), entrance.getPort(), user, identity, hostKey, namespace.clock());

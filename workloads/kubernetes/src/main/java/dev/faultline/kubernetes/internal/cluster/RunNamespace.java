@@ -8,8 +8,8 @@ import dev.faultline.harness.time.Seed;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.SecretMasks;
-import dev.faultline.kubernetes.internal.safety.Leftovers;
-import dev.faultline.kubernetes.internal.safety.Watchdog;
+import dev.faultline.kubernetes.internal.safety.OrphanNamespaceCleaner;
+import dev.faultline.kubernetes.internal.safety.WatchdogClient;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -51,8 +51,8 @@ final class RunNamespace implements AutoCloseable {
         this.choice = choice;
         this.run = run;
         this.name = choice.namespace()
-                .orElseGet(() ->
-                        Leftovers.PREFIX + Long.toUnsignedString(Seed.fresh().value(), 36));
+                .orElseGet(() -> OrphanNamespaceCleaner.PREFIX
+                        + Long.toUnsignedString(Seed.fresh().value(), 36));
         this.clock = clock;
     }
 
@@ -109,7 +109,7 @@ final class RunNamespace implements AutoCloseable {
             anywhere.resource(new NamespaceBuilder()
                             .withNewMetadata()
                             .withName(name)
-                            .addToLabels(Leftovers.LABEL, "true")
+                            .addToLabels(OrphanNamespaceCleaner.LABEL, "true")
                             .endMetadata()
                             .build())
                     .create();
@@ -117,8 +117,8 @@ final class RunNamespace implements AutoCloseable {
         }
     }
 
-    Watchdog startWatchdog(List<String> pullSecrets, Consumer<OwnerReference> prepare) {
-        return keep(Watchdog.start(anywhere, name, run, choice.toolsImage(), pullSecrets, prepare, clock));
+    WatchdogClient startWatchdog(List<String> pullSecrets, Consumer<OwnerReference> prepare) {
+        return keep(WatchdogClient.start(anywhere, name, run, choice.toolsImage(), pullSecrets, prepare, clock));
     }
 
     /** The values of one of its Secrets. */

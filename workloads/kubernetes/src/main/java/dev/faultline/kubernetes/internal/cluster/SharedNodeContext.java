@@ -1,12 +1,12 @@
 package dev.faultline.kubernetes.internal.cluster;
 
 import dev.faultline.harness.time.Clock;
-import dev.faultline.kubernetes.internal.safety.Watchdog;
+import dev.faultline.kubernetes.internal.safety.WatchdogClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** What all nodes of a run have in common. */
 record SharedNodeContext(
-        RunNamespace namespace, PodWatch pods, RelayPod relay, Watchdog watchdog, Diagnostics diagnostics) {
+        RunNamespace namespace, PodWatch pods, RelayPod relay, WatchdogClient watchdog, PodDiagnostics diagnostics) {
 
     KubernetesClient client() {
         return namespace.client();

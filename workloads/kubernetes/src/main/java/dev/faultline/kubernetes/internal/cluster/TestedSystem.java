@@ -3,8 +3,8 @@ package dev.faultline.kubernetes.internal.cluster;
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.cluster.Topology;
-import dev.faultline.kubernetes.internal.pods.Controller;
 import dev.faultline.kubernetes.internal.pods.DataVolumes;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 public record TestedSystem(
         Installation installation,
         List<Topology.Member> members,
-        Map<String, Controller> controllers,
+        Map<String, PodController> controllers,
         DataVolumes data,
         Optional<String> service,
         Optional<List<String>> reset,
@@ -47,7 +47,7 @@ public record TestedSystem(
     public record Installation(Function<String, List<HasMetadata>> objects, boolean chart) {}
 
     /** The controllers that have nodes. */
-    List<Controller> ofNodes() {
+    List<PodController> ofNodes() {
         return members.stream().map(this::controllerOf).distinct().toList();
     }
 
@@ -55,7 +55,7 @@ public record TestedSystem(
         return ofNodes().stream().anyMatch(controller -> controller.owns(pod));
     }
 
-    Controller controllerOf(Topology.Member member) {
+    PodController controllerOf(Topology.Member member) {
         return Objects.requireNonNull(controllers.get(member.service()));
     }
 }

@@ -10,7 +10,7 @@ import dev.faultline.harness.cluster.proxy.SharedHost;
 import dev.faultline.harness.cluster.ssh.SshShell;
 import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.time.Await;
-import dev.faultline.kubernetes.internal.pods.HarnessPods;
+import dev.faultline.kubernetes.internal.pods.HelperPodSpec;
 import dev.faultline.kubernetes.internal.pods.PodTemplates;
 import dev.faultline.kubernetes.internal.safety.UndoPatch;
 import io.fabric8.kubernetes.api.model.EphemeralContainerBuilder;
@@ -74,20 +74,20 @@ final class ToolsContainer implements AutoCloseable {
                 pod,
                 "network",
                 null,
-                HarnessPods.rootWith("NET_ADMIN", "NET_RAW"),
+                HelperPodSpec.rootWith("NET_ADMIN", "NET_RAW"),
                 List.of(),
                 numbers.isEmpty() ? "0" : numbers);
     }
 
     /** Adds a container that shares the processes of another container, and exits with it. */
     static ToolsContainer forProcesses(SharedNodeContext site, Pod pod, String container, String id) {
-        return new ToolsContainer(site, pod, "process", container, HarnessPods.rootWith("SYS_PTRACE"), List.of(), id);
+        return new ToolsContainer(site, pod, "process", container, HelperPodSpec.rootWith("SYS_PTRACE"), List.of(), id);
     }
 
     /** As {@link #forProcesses}, and it may change the limits of that container's cgroup. It restores them when it exits. */
     static ToolsContainer forLimits(SharedNodeContext site, Pod pod, String container, String id) {
         return new ToolsContainer(
-                site, pod, "limits", container, HarnessPods.root().withPrivileged(true), List.of(), id);
+                site, pod, "limits", container, HelperPodSpec.root().withPrivileged(true), List.of(), id);
     }
 
     /**
@@ -110,7 +110,7 @@ final class ToolsContainer implements AutoCloseable {
                 pod,
                 "disk",
                 null,
-                HarnessPods.root().withPrivileged(true),
+                HelperPodSpec.root().withPrivileged(true),
                 List.of(under, over),
                 STORE,
                 Guests.DISK);
@@ -148,7 +148,7 @@ final class ToolsContainer implements AutoCloseable {
                         .withImage(site.namespace().choice().toolsImage())
                         .withImagePullPolicy("IfNotPresent")
                         .withTargetContainerName(target)
-                        .withCommand(ToolsScript.command(
+                        .withCommand(ToolsContainerCommand.command(
                                 role, ports(present, number), site.relay().identity(), words))
                         .withSecurityContext(rights.build())
                         .withVolumeMounts(mounts)
@@ -158,8 +158,9 @@ final class ToolsContainer implements AutoCloseable {
                         Stream.concat(Stream.of(Long.toString(SILENCE.toSeconds())), Stream.of(arguments))
                                 .toList())
                 .apply(site.client());
-        ToolsScript.Server server = ToolsScript.awaitServer(site.namespace(), site.pods(), pod, name);
-        Tunnel tunnel = site.relay()
+        ToolsContainerCommand.Server server =
+                ToolsContainerCommand.awaitServer(site.namespace(), site.pods(), pod, name);
+        PortForwardTunnel tunnel = site.relay()
                 .forControl(() -> site.pods()
                         .now(pod)
                         .map(now -> InetSocketAddress.createUnresolved(

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One fault of an {@link ApiKind}.
+ * One fault of an {@link ApiFaultKind}.
  *
  * @param nodes all nodes of the system
  */
-record ApiFault(ApiKind of, String shape, SortedSet<String> targets, List<String> nodes) implements Fault {
+record ApiFault(ApiFaultKind of, String shape, SortedSet<String> targets, List<String> nodes) implements Fault {
     ApiFault {
         targets = Fault.frozen(targets);
         nodes = List.copyOf(nodes);

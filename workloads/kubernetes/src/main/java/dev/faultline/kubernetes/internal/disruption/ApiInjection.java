@@ -5,10 +5,10 @@ import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.time.Await;
-import dev.faultline.kubernetes.internal.pods.Images;
+import dev.faultline.kubernetes.internal.pods.ImageReferences;
 import dev.faultline.kubernetes.internal.pods.PodCluster;
 import dev.faultline.kubernetes.internal.safety.HasWatchdog;
-import dev.faultline.kubernetes.internal.safety.Watchdog;
+import dev.faultline.kubernetes.internal.safety.WatchdogClient;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
@@ -28,7 +28,7 @@ abstract class ApiInjection implements Injection {
 
     final Field field;
     final PodCluster cluster;
-    final Watchdog watchdog;
+    final WatchdogClient watchdog;
 
     private final String method;
     private final Map<String, Pod> before = new LinkedHashMap<>();
@@ -81,11 +81,11 @@ abstract class ApiInjection implements Injection {
         measurements.put(name, value);
     }
 
-    final List<Workload> workloads(Collection<String> nodes) {
+    final List<WorkloadHandle> workloads(Collection<String> nodes) {
         return nodes.stream()
                 .map(cluster::controller)
                 .distinct()
-                .map(controller -> new Workload(cluster.client(), controller))
+                .map(controller -> new WorkloadHandle(cluster.client(), controller))
                 .toList();
     }
 
@@ -159,10 +159,11 @@ abstract class ApiInjection implements Injection {
                 "the pod of " + node + " (uid " + shortUid(old) + ") was gone after " + millis
                         + " ms, and its successor has the uid " + shortUid(next));
         String container = cluster.controller(node).container();
-        if (cluster.attached() && Images.differ(old, next, container)) {
+        if (cluster.attached() && ImageReferences.differ(old, next, container)) {
             found(
                     false,
-                    "it runs ANOTHER image than before, so the tag of " + Images.name(next, container) + " has moved");
+                    "it runs ANOTHER image than before, so the tag of " + ImageReferences.name(next, container)
+                            + " has moved");
         }
         measured(node, Map.of("goneAfterMillis", millis, "oldPod", describe(old), "newPod", describe(next)));
     }

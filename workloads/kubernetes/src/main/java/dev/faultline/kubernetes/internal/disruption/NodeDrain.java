@@ -2,7 +2,7 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.safety.ApiOnlyFaultNames;
 import dev.faultline.kubernetes.internal.safety.UndoPatch;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;
@@ -16,10 +16,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Cordons the Kubernetes node of a pod, and evicts the system's pods from it. Other pods on that node are left alone. */
-public record NodeDrain() implements ApiKind {
+public record NodeDrain() implements ApiFaultKind {
     @Override
     public String name() {
-        return ApiFaults.DRAIN;
+        return ApiOnlyFaultNames.DRAIN;
     }
 
     @Override
@@ -53,7 +53,7 @@ public record NodeDrain() implements ApiKind {
         return new Drain(field, fault.targets().first());
     }
 
-    private static final class Drain extends Eviction {
+    private static final class Drain extends EvictionInjection {
         private final String host;
         private final Resource<Node> resource;
         private final UndoPatch undo;
@@ -72,7 +72,7 @@ public record NodeDrain() implements ApiKind {
                     .filter(node -> host.equals(before(node).getSpec().getNodeName()))
                     .toList());
             await("the evicted pods did not end", () -> evicted.stream().allMatch(this::isGone));
-            List<Workload> workloads = workloads(evicted);
+            List<WorkloadHandle> workloads = workloads(evicted);
             await(
                     "the scheduler did not decide about the new pods",
                     () -> workloads.stream().allMatch(Drain::isDecided));
@@ -86,7 +86,7 @@ public record NodeDrain() implements ApiKind {
             return Boolean.TRUE.equals(resource.require().getSpec().getUnschedulable());
         }
 
-        private static boolean isDecided(Workload workload) {
+        private static boolean isDecided(WorkloadHandle workload) {
             List<Pod> pods = workload.pods();
             return pods.stream().anyMatch(Drain::isUnschedulable)
                     || pods.stream()

@@ -4,8 +4,8 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
-import dev.faultline.kubernetes.internal.pods.LocalCluster;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.pods.LocalClusterTraits;
+import dev.faultline.kubernetes.internal.safety.ApiOnlyFaultNames;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -18,12 +18,12 @@ import java.util.TreeSet;
  * Stops or isolates a whole node of the local cluster, and force-deletes the pod on it, as an operator does who believes that the
  * node is dead. An isolated node goes on running the old pod beside its successor.
  */
-public record NodeFailure() implements ApiKind {
+public record NodeFailure() implements ApiFaultKind {
     private static final String STOP = "stop";
 
     @Override
     public String name() {
-        return ApiFaults.NODE_FAILURE;
+        return ApiOnlyFaultNames.NODE_FAILURE;
     }
 
     @Override
@@ -84,7 +84,7 @@ public record NodeFailure() implements ApiKind {
             this.stop = stop;
             old = before(node);
             host = old.getSpec().getNodeName();
-            local = LocalCluster.of(cluster.client()).orElseThrow();
+            local = LocalClusterTraits.of(cluster.client()).orElseThrow();
             requireAlone();
             if (!answers() || !oldPodRuns()) {
                 throw new IllegalStateException(

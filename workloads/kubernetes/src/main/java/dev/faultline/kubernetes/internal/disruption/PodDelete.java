@@ -3,14 +3,14 @@ package dev.faultline.kubernetes.internal.disruption;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.safety.ApiOnlyFaultNames;
 import java.util.Set;
 
 /** Deletes pods as {@code kubectl delete pod} does: with their grace period, and regardless of disruption budgets. */
-public record PodDelete() implements ApiKind {
+public record PodDelete() implements ApiFaultKind {
     @Override
     public String name() {
-        return ApiFaults.DELETE;
+        return ApiOnlyFaultNames.DELETE;
     }
 
     @Override

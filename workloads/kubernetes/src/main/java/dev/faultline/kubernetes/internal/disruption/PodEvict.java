@@ -2,13 +2,13 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.safety.ApiOnlyFaultNames;
 
 /** Evicts pods, which a disruption budget may refuse. */
-public record PodEvict() implements ApiKind {
+public record PodEvict() implements ApiFaultKind {
     @Override
     public String name() {
-        return ApiFaults.EVICT;
+        return ApiOnlyFaultNames.EVICT;
     }
 
     @Override
@@ -33,8 +33,8 @@ public record PodEvict() implements ApiKind {
 
     @Override
     public Injection inject(Field field, ApiFault fault) {
-        Eviction eviction =
-                new Eviction(field, "the answer to each eviction, and the uid of each pod before and after");
+        EvictionInjection eviction =
+                new EvictionInjection(field, "the answer to each eviction, and the uid of each pod before and after");
         eviction.follow(eviction.evict(fault.targets()));
         return eviction;
     }

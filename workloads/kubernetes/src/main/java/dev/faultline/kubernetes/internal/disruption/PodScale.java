@@ -3,8 +3,8 @@ package dev.faultline.kubernetes.internal.disruption;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
-import dev.faultline.kubernetes.internal.pods.Controller;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.pods.PodController;
+import dev.faultline.kubernetes.internal.safety.ApiOnlyFaultNames;
 import dev.faultline.kubernetes.internal.safety.UndoPatch;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -16,12 +16,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Changes the replica count of a workload by one, and changes it back. */
-public record PodScale() implements ApiKind {
+public record PodScale() implements ApiFaultKind {
     private static final String DOWN = "down";
 
     @Override
     public String name() {
-        return ApiFaults.SCALE;
+        return ApiOnlyFaultNames.SCALE;
     }
 
     @Override
@@ -72,14 +72,14 @@ public record PodScale() implements ApiKind {
     }
 
     private abstract static class Scaling extends ApiInjection {
-        final Workload workload;
+        final WorkloadHandle workload;
         final UndoPatch undo;
         private final int original;
         private final int changed;
 
         Scaling(Field field, String node, int by) {
             super(field, "the number of the workload's pods before, during and after");
-            workload = new Workload(cluster.client(), cluster.controller(node));
+            workload = new WorkloadHandle(cluster.client(), cluster.controller(node));
             original = workload.replicas();
             changed = original + by;
             undo = UndoPatch.replicas(workload.object(), original, changed);
@@ -92,7 +92,7 @@ public record PodScale() implements ApiKind {
 
         /** Asks a Deployment to give up this pod first. */
         final void prefer(Pod pod) {
-            if (workload.controller().kind() == Controller.Kind.DEPLOYMENT) {
+            if (workload.controller().kind() == PodController.Kind.DEPLOYMENT) {
                 ApiRequests.setDeletionCost(cluster.client(), pod, -Integer.MAX_VALUE);
             }
         }

@@ -2,7 +2,7 @@ package dev.faultline.kubernetes.internal.disruption;
 
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.safety.ApiOnlyFaultNames;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +11,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Restarts all pods of a workload as {@code kubectl rollout restart} does. */
-public record RolloutRestart() implements ApiKind {
+public record RolloutRestart() implements ApiFaultKind {
     private static final String ANNOTATION = "kubectl.kubernetes.io/restartedAt";
 
     @Override
     public String name() {
-        return ApiFaults.RESTART;
+        return ApiOnlyFaultNames.RESTART;
     }
 
     @Override
@@ -48,7 +48,7 @@ public record RolloutRestart() implements ApiKind {
     @Override
     public Injection inject(Field field, ApiFault fault) {
         String stamp = field.clock().wall().toString();
-        return new Rollout(field, fault.targets(), "the uid and the restart annotation of each pod") {
+        return new RolloutInjection(field, fault.targets(), "the uid and the restart annotation of each pod") {
             @Override
             void proveChanged(String node, Pod successor) {
                 if (!stamp.equals(successor.getMetadata().getAnnotations().get(ANNOTATION))) {

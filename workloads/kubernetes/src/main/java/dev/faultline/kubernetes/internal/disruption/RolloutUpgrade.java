@@ -3,8 +3,8 @@ package dev.faultline.kubernetes.internal.disruption;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.option.Words;
-import dev.faultline.kubernetes.internal.pods.Images;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
+import dev.faultline.kubernetes.internal.pods.ImageReferences;
+import dev.faultline.kubernetes.internal.safety.ApiOnlyFaultNames;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -15,10 +15,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Moves a workload to the next image that the options list, as {@code kubectl set image} does. */
-public record RolloutUpgrade() implements ApiKind {
+public record RolloutUpgrade() implements ApiFaultKind {
     @Override
     public String name() {
-        return ApiFaults.UPGRADE;
+        return ApiOnlyFaultNames.UPGRADE;
     }
 
     @Override
@@ -33,7 +33,7 @@ public record RolloutUpgrade() implements ApiKind {
 
     @Override
     public Optional<String> listedBy() {
-        return Optional.of(ApiFaults.IMAGES.name());
+        return Optional.of(ApiOnlyFaultNames.IMAGES.name());
     }
 
     @Override
@@ -57,7 +57,7 @@ public record RolloutUpgrade() implements ApiKind {
         return new Upgrade(field, fault.targets()).start();
     }
 
-    private static final class Upgrade extends Rollout {
+    private static final class Upgrade extends RolloutInjection {
         private final String container;
 
         Upgrade(Field field, Set<String> nodes) {
@@ -68,10 +68,10 @@ public record RolloutUpgrade() implements ApiKind {
         Injection start() {
             if (workloads(nodes).size() > 1) {
                 throw new IllegalStateException(
-                        "one image fits one workload; aim the fault at one, as in " + ApiFaults.UPGRADE + "@"
+                        "one image fits one workload; aim the fault at one, as in " + ApiOnlyFaultNames.UPGRADE + "@"
                                 + workloads(nodes).get(0).controller().name());
             }
-            List<String> images = Words.list(field.options().get(ApiFaults.IMAGES.name()));
+            List<String> images = Words.list(field.options().get(ApiOnlyFaultNames.IMAGES.name()));
             String present = workloads(nodes).get(0).template().getSpec().getContainers().stream()
                     .filter(each -> each.getName().equals(container))
                     .map(Container::getImage)
@@ -80,7 +80,7 @@ public record RolloutUpgrade() implements ApiKind {
             int next = images.indexOf(present) + 1;
             if (next == images.size()) {
                 throw new IllegalStateException(
-                        "--option " + ApiFaults.IMAGES.name() + " lists no image after " + present);
+                        "--option " + ApiOnlyFaultNames.IMAGES.name() + " lists no image after " + present);
             }
             measured("image", images.get(next));
             return roll(Map.of(
@@ -90,8 +90,8 @@ public record RolloutUpgrade() implements ApiKind {
         /** Another name for the same image would upgrade nothing. */
         @Override
         void proveChanged(String node, Pod successor) {
-            String digest = Images.digest(successor, container);
-            boolean changed = !digest.isEmpty() && !digest.equals(Images.digest(before(node), container));
+            String digest = ImageReferences.digest(successor, container);
+            boolean changed = !digest.isEmpty() && !digest.equals(ImageReferences.digest(before(node), container));
             found(changed, "it runs " + (changed ? "the image " : "the SAME image ") + digest);
         }
     }

@@ -19,7 +19,7 @@ public interface PodCluster extends Cluster {
     boolean attached();
 
     /** The controller of the node's pod. */
-    Controller controller(String node);
+    PodController controller(String node);
 
     /** The last known state of the pod that the node is bound to; empty if that pod is gone. */
     Optional<Pod> pod(String node);

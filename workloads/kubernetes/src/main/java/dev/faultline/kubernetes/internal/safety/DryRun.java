@@ -15,21 +15,23 @@ import java.util.Map;
 public final class DryRun {
     private static final String HOLDS = "change a pod's image name to hold it down, and give it the same image back";
     private static final Map<String, String> CHANGES = Map.ofEntries(
-            Map.entry(ApiFaults.DELETE, "delete pods"),
-            Map.entry(ApiFaults.EVICT, "evict pods"),
-            Map.entry(ApiFaults.SCALE, "change a replica count by one, and change it back"),
-            Map.entry(ApiFaults.RESTART, "set the annotation restartedAt in a pod template, which stays"),
-            Map.entry(ApiFaults.UPGRADE, "change the image in a pod template"),
-            Map.entry(ApiFaults.DRAIN, "cordon a node, evict the system's pods from it, and uncordon it"),
-            Map.entry(ApiFaults.NODE_FAILURE, "stop or isolate a node of the local cluster, and force-delete its pod"),
+            Map.entry(ApiOnlyFaultNames.DELETE, "delete pods"),
+            Map.entry(ApiOnlyFaultNames.EVICT, "evict pods"),
+            Map.entry(ApiOnlyFaultNames.SCALE, "change a replica count by one, and change it back"),
+            Map.entry(ApiOnlyFaultNames.RESTART, "set the annotation restartedAt in a pod template, which stays"),
+            Map.entry(ApiOnlyFaultNames.UPGRADE, "change the image in a pod template"),
+            Map.entry(ApiOnlyFaultNames.DRAIN, "cordon a node, evict the system's pods from it, and uncordon it"),
+            Map.entry(
+                    ApiOnlyFaultNames.NODE_FAILURE,
+                    "stop or isolate a node of the local cluster, and force-delete its pod"),
             Map.entry("kill", HOLDS),
             Map.entry("restart", HOLDS),
             Map.entry("partition+kill", HOLDS),
             Map.entry(
-                    ApiFaults.PRESSURE,
+                    ApiOnlyFaultNames.PRESSURE,
                     "add a privileged ephemeral container that lowers the limits of a container's cgroup, and restores them"),
             Map.entry(
-                    ApiFaults.DISK,
+                    ApiOnlyFaultNames.DISK,
                     "add a privileged ephemeral container that mounts a file system over each data volume, and restart the pods' containers"));
 
     private DryRun() {}
@@ -50,14 +52,15 @@ public final class DryRun {
         boolean attached = choice.namespace().isPresent();
         List<String> steps = new ArrayList<>();
         if (!attached) {
-            steps.add("delete the namespaces of dead runs, and create a namespace " + Leftovers.PREFIX + "ID");
+            steps.add("delete the namespaces of dead runs, and create a namespace " + OrphanNamespaceCleaner.PREFIX
+                    + "ID");
         }
         steps.add("create a relay pod, and a watchdog with a ConfigMap, a Job, a service account and roles");
         for (HasMetadata object : objects) {
             String own = object.getMetadata().getNamespace();
             steps.add((attached ? "attach to " : "create ") + object.getKind() + " "
                     + object.getMetadata().getName()
-                    + (own == null || own.startsWith(Leftovers.PREFIX) ? "" : " in the namespace " + own)
+                    + (own == null || own.startsWith(OrphanNamespaceCleaner.PREFIX) ? "" : " in the namespace " + own)
                     + (chart && !InstallOrder.event(object).isEmpty()
                             ? ", a " + InstallOrder.event(object) + " hook"
                             : ""));
@@ -75,7 +78,7 @@ public final class DryRun {
                         ? "remove the relay and the watchdog"
                                 + (tools ? "; the ended ephemeral containers stay listed in the pods" : "")
                         : "delete the namespace and all other objects of the run");
-        steps.add("leave it to the watchdog to undo the faults after " + Excerpts.seconds(Watchdog.SILENCE)
+        steps.add("leave it to the watchdog to undo the faults after " + Excerpts.seconds(WatchdogClient.SILENCE)
                 + " without a heartbeat");
         return steps;
     }

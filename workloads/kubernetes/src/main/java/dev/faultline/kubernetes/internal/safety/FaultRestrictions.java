@@ -1,6 +1,6 @@
 package dev.faultline.kubernetes.internal.safety;
 
-import dev.faultline.kubernetes.internal.pods.Images;
+import dev.faultline.kubernetes.internal.pods.ImageReferences;
 import dev.faultline.kubernetes.internal.pods.PodTemplates;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -45,10 +45,10 @@ final class FaultRestrictions {
         if (attached) {
             found.refuse(List.of("disk"), "it could damage the data of a running workload" + DEPLOY);
             found.refuse(
-                    List.of("upgrade", ApiFaults.UPGRADE),
+                    List.of("upgrade", ApiOnlyFaultNames.UPGRADE),
                     "a new version could change the data of a running workload for good" + DEPLOY);
             found.refuse(
-                    List.of(ApiFaults.DRAIN, ApiFaults.NODE_FAILURE),
+                    List.of(ApiOnlyFaultNames.DRAIN, ApiOnlyFaultNames.NODE_FAILURE),
                     "Faultline changes no node when it attaches" + DEPLOY);
         }
         objects.forEach(object -> pod(object, attached).ifPresent(pod -> found.examine(object, pod, attached)));
@@ -86,26 +86,26 @@ final class FaultRestrictions {
                 .filter(FaultRestrictions::isReserved)
                 .findFirst()
                 .ifPresent(port -> refuse(
-                        ApiFaults.OTHERS,
+                        ApiOnlyFaultNames.OTHERS,
                         name + " declares the port " + port
                                 + ", which Faultline needs inside the pod; give it another port"));
         if (PodTemplates.reachesNode(pod)) {
             refuse(
-                    ApiFaults.OTHERS,
+                    ApiOnlyFaultNames.OTHERS,
                     name + " has hostNetwork or hostPID, so the fault would hit the node; remove them");
         }
         if (!(workload instanceof Pod) && !rollsByItself(workload)) {
             refuse(
-                    List.of(ApiFaults.RESTART, ApiFaults.UPGRADE),
+                    List.of(ApiOnlyFaultNames.RESTART, ApiOnlyFaultNames.UPGRADE),
                     name + " is paused or does not update all its pods by itself; change its update strategy");
         }
         if (attached && workload instanceof StatefulSet) {
-            refuse(List.of(ApiFaults.SCALE), "scaling " + name + " down could lose its data" + DEPLOY);
+            refuse(List.of(ApiOnlyFaultNames.SCALE), "scaling " + name + " down could lose its data" + DEPLOY);
         }
         if (attached
                 && workload instanceof Pod
                 && workload.getMetadata().getOwnerReferences().isEmpty()) {
-            refuse(ApiFaults.ALL, name + " has no owner, so nothing may bring it back" + DEPLOY);
+            refuse(ApiOnlyFaultNames.ALL, name + " has no owner, so nothing may bring it back" + DEPLOY);
         }
         if (attached && workload instanceof Pod) {
             refuse(
@@ -117,7 +117,7 @@ final class FaultRestrictions {
             refuseMovingTags(name, workload, pod);
             volumeLostWithPod(workload, pod)
                     .ifPresent(volume -> refuse(
-                            ApiFaults.ALL,
+                            ApiOnlyFaultNames.ALL,
                             "a pod of " + name + " would lose its "
                                     + (volume.getEmptyDir() != null ? "emptyDir" : "ephemeral") + " volume "
                                     + volume.getName()
@@ -132,7 +132,9 @@ final class FaultRestrictions {
     static Map<String, String> pendingUpdate(StatefulSet set) {
         String reason = "statefulset/" + set.getMetadata().getName()
                 + " has an update pending under OnDelete, so a replaced pod would run another revision; finish or revert the update";
-        return updatesOnDeletion(set) ? Map.of(ApiFaults.DELETE, reason, ApiFaults.EVICT, reason) : Map.of();
+        return updatesOnDeletion(set)
+                ? Map.of(ApiOnlyFaultNames.DELETE, reason, ApiOnlyFaultNames.EVICT, reason)
+                : Map.of();
     }
 
     private void refuseMovingTags(String name, HasMetadata workload, PodSpec pod) {
@@ -141,10 +143,10 @@ final class FaultRestrictions {
         }
         for (boolean newPod : List.of(false, true)) {
             PodTemplates.containers(pod)
-                    .filter(container -> Images.mayMove(container, newPod))
+                    .filter(container -> ImageReferences.mayMove(container, newPod))
                     .findFirst()
                     .ifPresent(container -> refuse(
-                            newPod ? ApiFaults.ALL : restarting(container),
+                            newPod ? ApiOnlyFaultNames.ALL : restarting(container),
                             "a restart of " + name + " would pull " + container.getImage()
                                     + " again, which may be a newer version by now;"
                                     + " pin the image by its digest, or set the workload's annotation " + FIXED_TAGS
@@ -155,8 +157,8 @@ final class FaultRestrictions {
     /** The kinds that may restart the container in its pod. Under any fault, a liveness probe may fail. */
     private static List<String> restarting(Container container) {
         return container.getLivenessProbe() != null
-                ? ApiFaults.OTHERS
-                : Stream.concat(RESTARTS.stream(), Stream.of(ApiFaults.PRESSURE))
+                ? ApiOnlyFaultNames.OTHERS
+                : Stream.concat(RESTARTS.stream(), Stream.of(ApiOnlyFaultNames.PRESSURE))
                         .toList();
     }
 

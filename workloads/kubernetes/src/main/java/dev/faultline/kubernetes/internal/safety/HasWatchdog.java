@@ -2,5 +2,5 @@ package dev.faultline.kubernetes.internal.safety;
 
 /** A cluster that has a watchdog. */
 public interface HasWatchdog {
-    Watchdog watchdog();
+    WatchdogClient watchdog();
 }

@@ -36,12 +36,13 @@ public final class ServerValidation {
             KubernetesClient client, List<HasMetadata> objects, String namespace, boolean chart) {
         List<String> unchecked = new ArrayList<>();
         for (HasMetadata object : objects) {
-            if (ManifestGuard.definition(object, objects).isPresent()) {
+            if (ManifestScopeGuard.definition(object, objects).isPresent()) {
                 unchecked.add(ApiRequests.title(object));
                 continue;
             }
             HasMetadata copy = client.getKubernetesSerialization().clone(object);
-            if (ManifestGuard.served(client, object).getNamespaced() && !ManifestGuard.isOutside(object, namespace)) {
+            if (ManifestScopeGuard.served(client, object).getNamespaced()
+                    && !ManifestScopeGuard.isOutside(object, namespace)) {
                 copy.getMetadata().setNamespace(NAMESPACE);
             }
             try {

@@ -91,7 +91,7 @@ record UndoLedger(KubernetesClient client, String namespace) {
         String beat = first.getData().getOrDefault(HEARTBEAT, "");
         Await.until(
                 clock,
-                Watchdog.SILENCE.plusSeconds(10),
+                WatchdogClient.SILENCE.plusSeconds(10),
                 POLL,
                 () -> heartbeat().filter(beat::equals).isEmpty());
         return heartbeat().filter(latest -> !latest.equals(beat)).isPresent()

@@ -1,7 +1,7 @@
 package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.harness.internal.Resources;
-import dev.faultline.kubernetes.internal.pods.HarnessPods;
+import dev.faultline.kubernetes.internal.pods.HelperPodSpec;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -65,8 +65,8 @@ record WatchdogObjects(ConfigMap ledger) {
 
     /** A Job, so that the watchdog comes back after an eviction. */
     Job job(KubernetesClient client, String image, List<String> pullSecrets, String ledgerPath) {
-        Container container = HarnessPods.container(HarnessPods.WATCHDOG, image)
-                .withCommand("bash", "-c", script(), "watchdog", ledgerPath, "" + Watchdog.SILENCE.toSeconds())
+        Container container = HelperPodSpec.container(HelperPodSpec.WATCHDOG, image)
+                .withCommand("bash", "-c", script(), "watchdog", ledgerPath, "" + WatchdogClient.SILENCE.toSeconds())
                 .build();
         return new JobBuilder()
                 .withMetadata(owned(name()))
@@ -74,9 +74,9 @@ record WatchdogObjects(ConfigMap ledger) {
                 .withBackoffLimit(1000)
                 .withNewTemplate()
                 .withNewMetadata()
-                .addToLabels(HarnessPods.ROLE, HarnessPods.WATCHDOG)
+                .addToLabels(HelperPodSpec.ROLE, HelperPodSpec.WATCHDOG)
                 .endMetadata()
-                .withSpec(HarnessPods.spec(client, container, pullSecrets)
+                .withSpec(HelperPodSpec.spec(client, container, pullSecrets)
                         .withServiceAccountName(name())
                         .withRestartPolicy("OnFailure")
                         .build())

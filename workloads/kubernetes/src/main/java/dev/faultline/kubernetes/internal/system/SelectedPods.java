@@ -3,13 +3,13 @@ package dev.faultline.kubernetes.internal.system;
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.system.NodeRange;
-import dev.faultline.kubernetes.internal.pods.Controller;
-import dev.faultline.kubernetes.internal.pods.Selectors;
+import dev.faultline.kubernetes.internal.pods.LabelSelectors;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import java.util.List;
 import java.util.stream.LongStream;
 
 /** An entry of the setting {@code pods}: pods that an operator or anything else creates, chosen by their labels. */
-record SelectedPods(Controller controller, ForeignServices.Outline outline) {
+record SelectedPods(PodController controller, ForeignServices.Outline outline) {
     static final String KEY = "pods";
 
     static List<SelectedPods> in(Setting section) {
@@ -25,11 +25,11 @@ record SelectedPods(Controller controller, ForeignServices.Outline outline) {
         }
         entry.allow(List.of("selector", "count", "container"));
         Setting selector = entry.need("selector");
-        Controller controller = new Controller(
-                Controller.Kind.PODS,
+        PodController controller = new PodController(
+                PodController.Kind.PODS,
                 name,
                 entry.get("container", Setting::text).orElse(""),
-                Selectors.parse(selector.text())
+                LabelSelectors.parse(selector.text())
                         .orElseThrow(() -> selector.wrong("must be a label selector such as app=db,role!=backup, not \""
                                 + selector.text() + "\"")));
         List<String> replicas = LongStream.rangeClosed(1, entry.need("count").number(1, NodeRange.ANY.most()))

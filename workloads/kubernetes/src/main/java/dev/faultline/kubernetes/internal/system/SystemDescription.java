@@ -8,9 +8,9 @@ import dev.faultline.harness.image.Systems;
 import dev.faultline.kubernetes.internal.cluster.PodEndpoint;
 import dev.faultline.kubernetes.internal.cluster.TestedSystem;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
-import dev.faultline.kubernetes.internal.pods.Controller;
-import dev.faultline.kubernetes.internal.safety.ApiFaults;
-import dev.faultline.kubernetes.internal.safety.ManifestGuard;
+import dev.faultline.kubernetes.internal.pods.PodController;
+import dev.faultline.kubernetes.internal.safety.ApiOnlyFaultNames;
+import dev.faultline.kubernetes.internal.safety.ManifestScopeGuard;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
     /** A builder that lacks only the provider. */
     Systems builder(String word) {
         return (loginFromSecrets ? settings.loggingInWith(PodEndpoint::settingsOf) : settings)
-                .builder(word, ApiFaults.IMAGES);
+                .builder(word, ApiOnlyFaultNames.IMAGES);
     }
 
     /**
@@ -68,19 +68,19 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
             Map<String, String> environment) {
         Project project = project(path, environment);
         Optional<Setting> section = settings.or(
-                        () -> Optional.of(Manifests.settingsOf(path)).filter(Files::exists))
+                        () -> Optional.of(ManifestReader.settingsOf(path)).filter(Files::exists))
                 .map(file -> inFile(file, project));
         return ofFiles(path, values, capabilities, section, project);
     }
 
     static SystemDescription ofFiles(
             Path path, List<Path> values, List<String> capabilities, Optional<Setting> section, Project project) {
-        List<HasMetadata> objects = Manifests.read(path, values, capabilities, TestedSystem.SOME_NAMESPACE);
+        List<HasMetadata> objects = ManifestReader.read(path, values, capabilities, TestedSystem.SOME_NAMESPACE);
         TestedSystem.Installation installation = new TestedSystem.Installation(
                 namespace -> namespace.equals(TestedSystem.SOME_NAMESPACE)
                         ? objects
-                        : Manifests.read(path, values, capabilities, namespace),
-                Helm.isChart(path));
+                        : ManifestReader.read(path, values, capabilities, namespace),
+                HelmRenderer.isChart(path));
         return of(ofOwnNamespace(objects), installation, project, section);
     }
 
@@ -88,15 +88,15 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
         return new Project(
                 nameOf(path),
                 Objects.requireNonNull(
-                        Manifests.settingsOf(path).toAbsolutePath().getParent()),
+                        ManifestReader.settingsOf(path).toAbsolutePath().getParent()),
                 environment);
     }
 
     /** Only pods in the run's namespace can be nodes. */
-    private static List<PodSet> ofOwnNamespace(List<HasMetadata> objects) {
-        List<PodSet> workloads = PodSet.among(objects);
-        List<PodSet> own = workloads.stream()
-                .filter(set -> !ManifestGuard.isOutside(set.object(), TestedSystem.SOME_NAMESPACE))
+    private static List<WorkloadSummary> ofOwnNamespace(List<HasMetadata> objects) {
+        List<WorkloadSummary> workloads = WorkloadSummary.among(objects);
+        List<WorkloadSummary> own = workloads.stream()
+                .filter(set -> !ManifestScopeGuard.isOutside(set.object(), TestedSystem.SOME_NAMESPACE))
                 .toList();
         if (own.isEmpty() && !workloads.isEmpty()) {
             throw new IllegalArgumentException(
@@ -115,7 +115,7 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
             Optional<Path> settings,
             Map<String, String> environment) {
         List<String> words = Stream.of(system.split(",", -1)).distinct().toList();
-        RunningObjects running = new RunningObjects(client, namespace);
+        LiveObjectReader running = new LiveObjectReader(client, namespace);
         List<HasMetadata> objects = new ArrayList<>();
         words.stream()
                 .filter(word -> !word.equals(SelectedPods.KEY))
@@ -125,7 +125,7 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
                 objects.isEmpty() ? namespace : objects.get(0).getMetadata().getName(),
                 Path.of("").toAbsolutePath(),
                 environment);
-        List<PodSet> sets = PodSet.among(
+        List<WorkloadSummary> sets = WorkloadSummary.among(
                 Stream.concat(objects.stream(), running.autoscalers().stream()).toList());
         Setting section = settings.map(file -> inFile(file, project)).orElseGet(() -> inAnnotation(sets, project));
         section.refuse(
@@ -142,17 +142,21 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
     }
 
     private static SystemDescription of(
-            List<PodSet> sets, TestedSystem.Installation installation, Project project, Optional<Setting> given) {
+            List<WorkloadSummary> sets,
+            TestedSystem.Installation installation,
+            Project project,
+            Optional<Setting> given) {
         if (sets.isEmpty() && given.map(SelectedPods::in).orElse(List.of()).isEmpty()) {
             throw new IllegalArgumentException("--system: the manifests have "
-                    + Manifests.withoutWorkload(installation.objects().apply(TestedSystem.SOME_NAMESPACE))
+                    + ManifestReader.withoutWorkload(installation.objects().apply(TestedSystem.SOME_NAMESPACE))
                     + "; if an operator creates the pods, choose them with the setting pods");
         }
         Setting section = given.orElseGet(() -> inAnnotation(sets, project));
         List<SelectedPods> selected = SelectedPods.in(section);
-        Map<String, Controller> controllers = Stream.concat(
-                        sets.stream().map(PodSet::controller), selected.stream().map(SelectedPods::controller))
-                .collect(Collectors.toMap(Controller::name, Function.identity(), (one, other) -> {
+        Map<String, PodController> controllers = Stream.concat(
+                        sets.stream().map(WorkloadSummary::controller),
+                        selected.stream().map(SelectedPods::controller))
+                .collect(Collectors.toMap(PodController::name, Function.identity(), (one, other) -> {
                     throw new IllegalArgumentException(
                             "--system: " + one + " and " + other + " must have different names");
                 }));
@@ -170,7 +174,8 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
                             "cannot be combined with leader, unless that is a label, because the Service decides which pod answers");
         }
         List<ForeignServices.Outline> outlines = Stream.concat(
-                        sets.stream().map(PodSet::outline), selected.stream().map(SelectedPods::outline))
+                        sets.stream().map(WorkloadSummary::outline),
+                        selected.stream().map(SelectedPods::outline))
                 .toList();
         SecretLogin login =
                 new SecretLogin(section.without(SERVICE).without(RESET).without(SelectedPods.KEY));
@@ -181,7 +186,7 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
                         installation,
                         settings.members(),
                         controllers,
-                        DataMounts.of(sets, settings::data),
+                        DataVolumeFinder.of(sets, settings::data),
                         service.map(Setting::text),
                         section.get(RESET).map(SystemDescription::command),
                         settings.startsWithin().orElse(START_TIMEOUT),
@@ -210,8 +215,8 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
                 WrittenText.of(file, file.toString()), file.toString(), project.in(folder, project.variables()));
     }
 
-    private static Setting inAnnotation(List<PodSet> sets, Project project) {
-        List<PodSet> annotated = sets.stream()
+    private static Setting inAnnotation(List<WorkloadSummary> sets, Project project) {
+        List<WorkloadSummary> annotated = sets.stream()
                 .filter(set -> set.object().getMetadata().getAnnotations().containsKey(ANNOTATION))
                 .toList();
         if (annotated.size() != 1) {
@@ -219,7 +224,7 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
                     "--settings: name a file that says how clients reach the system, or put its text into the annotation "
                             + ANNOTATION + " of exactly one workload (" + annotated.size() + " have it)");
         }
-        PodSet set = annotated.get(0);
+        WorkloadSummary set = annotated.get(0);
         return ForeignServices.parse(
                 set.object().getMetadata().getAnnotations().getOrDefault(ANNOTATION, ""),
                 set.controller() + " " + ANNOTATION,

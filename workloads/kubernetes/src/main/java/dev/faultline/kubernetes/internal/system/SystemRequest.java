@@ -2,10 +2,10 @@ package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.kubernetes.internal.cluster.KubernetesSource;
+import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
-import dev.faultline.kubernetes.internal.safety.Contexts;
-import dev.faultline.kubernetes.internal.safety.Preflight;
+import dev.faultline.kubernetes.internal.safety.KubeContextSelector;
+import dev.faultline.kubernetes.internal.safety.PermissionPreflight;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,12 +38,12 @@ public record SystemRequest(
 
     SystemUnderTest build(Function<Optional<KubernetesClient>, SystemDescription> describe) {
         try {
-            Optional<KubernetesClient> client = choice.context().map(any -> Contexts.client(choice));
+            Optional<KubernetesClient> client = choice.context().map(any -> KubeContextSelector.client(choice));
             SystemDescription description = describe.apply(client);
             return description
                     .builder(word)
                     .startsWithin(description.subject().startsWithin())
-                    .provider(new KubernetesSource(client, choice, allowed, description.subject()))
+                    .provider(new KubernetesProviderSource(client, choice, allowed, description.subject()))
                     .build();
         } catch (IllegalArgumentException e) {
             throw Secrets.mask(e);
@@ -65,7 +65,7 @@ public record SystemRequest(
         }
         return running
                 ? SystemDescription.ofRunning(
-                        client.orElseThrow(Contexts::missing),
+                        client.orElseThrow(KubeContextSelector::missing),
                         namespace.orElseThrow(),
                         system,
                         settings,
@@ -74,8 +74,8 @@ public record SystemRequest(
     }
 
     List<String> capabilities(Optional<KubernetesClient> client) {
-        return client.filter(any -> Helm.isChart(Path.of(system)))
-                .map(cluster -> Preflight.reaching(cluster, () -> Helm.capabilities(cluster)))
+        return client.filter(any -> HelmRenderer.isChart(Path.of(system)))
+                .map(cluster -> PermissionPreflight.reaching(cluster, () -> HelmRenderer.capabilities(cluster)))
                 .orElse(List.of());
     }
 }

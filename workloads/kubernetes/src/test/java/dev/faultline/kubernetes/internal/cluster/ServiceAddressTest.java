@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.net.Link;
 import dev.faultline.harness.net.Links;
-import dev.faultline.kubernetes.internal.pods.Controller;
+import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -100,8 +100,8 @@ class ServiceAddressTest {
 
     @Test
     void theClientsServiceMaySelectOnlyPodsOfTheTest() {
-        List<Controller> named =
-                List.of(new Controller(Controller.Kind.STATEFULSET, "db", "main", new LabelSelector()));
+        List<PodController> named =
+                List.of(new PodController(PodController.Kind.STATEFULSET, "db", "main", new LabelSelector()));
         Service service = service("db", "10.96.0.9", "db");
         Pod own = pod("db-0", "db")
                 .edit()

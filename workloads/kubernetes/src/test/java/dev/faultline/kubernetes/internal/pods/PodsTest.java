@@ -28,14 +28,14 @@ class PodsTest {
                 .endMetadata()
                 .build();
 
-        assertThat(Selectors.matches(Selectors.parse(selector).orElseThrow(), pod))
+        assertThat(LabelSelectors.matches(LabelSelectors.parse(selector).orElseThrow(), pod))
                 .isEqualTo(matches);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a=b,", "!a=b", "a in b", "a b"})
     void aMistakeDoesNotSelectEverything(String selector) {
-        assertThat(Selectors.parse(selector)).isEmpty();
+        assertThat(LabelSelectors.parse(selector)).isEmpty();
     }
 
     @ParameterizedTest
@@ -58,6 +58,6 @@ class PodsTest {
                 .endStatus()
                 .build();
 
-        assertThat(Images.respelled(pod, "db", name)).isEqualTo(respelled);
+        assertThat(ImageReferences.respelled(pod, "db", name)).isEqualTo(respelled);
     }
 }

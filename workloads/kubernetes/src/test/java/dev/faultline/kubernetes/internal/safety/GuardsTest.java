@@ -33,8 +33,8 @@ class GuardsTest {
                 .formatted(kind, metadata, pod, spec));
     }
 
-    private static ManifestGuard allowing(String... words) {
-        return new ManifestGuard(List.of(words), custom -> custom.getKind().equals("Backup"));
+    private static ManifestScopeGuard allowing(String... words) {
+        return new ManifestScopeGuard(List.of(words), custom -> custom.getKind().equals("Backup"));
     }
 
     @Test
@@ -222,7 +222,7 @@ class GuardsTest {
 
     @Test
     void thePrintedRoleGivesNoAccessToNodesAndCannotListSecrets() {
-        Role role = YAML.unmarshal(Preflight.role(Optional.of("shop")));
+        Role role = YAML.unmarshal(PermissionPreflight.role(Optional.of("shop")));
         assertThat(role.getMetadata().getNamespace()).isEqualTo("shop");
         assertThat(role.getRules().stream().flatMap(rule -> rule.getResources().stream()))
                 .contains("pods/eviction")

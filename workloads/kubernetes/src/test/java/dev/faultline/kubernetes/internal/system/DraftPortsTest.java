@@ -39,7 +39,7 @@ class DraftPortsTest {
 
     private String draft(String manifests) throws IOException {
         Files.writeString(folder.resolve("all.yaml"), manifests);
-        return Files.readString(SettingsDraft.write(folder, List.of()));
+        return Files.readString(InitSettingsDraft.write(folder, List.of()));
     }
 
     @ParameterizedTest
@@ -55,7 +55,7 @@ class DraftPortsTest {
     void a_declared_port_outranks_the_usual_one_and_a_dry_run_warns_of_any_other() throws IOException {
         assertThat(draft(WORKLOAD.formatted("qdrant", "env: []", 8080))).contains("port: 8080");
         assertThat(warnings()).isEmpty();
-        Path settings = Manifests.settingsOf(folder);
+        Path settings = ManifestReader.settingsOf(folder);
         Files.writeString(settings, Files.readString(settings).replace("8080", "5000"));
         assertThat(warnings()).singleElement().asString().contains("port 5000", "[8080]");
     }

@@ -36,12 +36,12 @@ public final class ShardedSystem extends ReferenceSystem
 
     @Override
     public List<Option> options() {
-        return ProgramOptions.all();
+        return ShardedClusterOptions.all();
     }
 
     @Override
     protected Map<String, String> programOptions(Options options) {
-        return ProgramOptions.forNodes(options);
+        return ShardedClusterOptions.forNodes(options);
     }
 
     @Override

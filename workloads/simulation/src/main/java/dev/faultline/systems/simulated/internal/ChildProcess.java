@@ -171,7 +171,7 @@ final class ChildProcess {
             return misbehaved("did not answer an event with a line that says done within " + Excerpts.seconds(timeout)
                     + "; it must flush its output (the option answer-seconds sets this limit)");
         }
-        String written = ErrorOutput.tail(errors, errorsBefore, OUTPUT_BYTES);
+        String written = StderrFileReader.tail(errors, errorsBefore, OUTPUT_BYTES);
         String reason = CRASH.matcher(written)
                 .results()
                 .map(MatchResult::group)
@@ -191,7 +191,7 @@ final class ChildProcess {
                 + (lastLine.length == 0
                         ? "none since the event"
                         : shown(new String(lastLine, StandardCharsets.UTF_8))));
-        lastLines(ErrorOutput.tail(errors, errorsBefore, OUTPUT_BYTES), OUTPUT_LINES)
+        lastLines(StderrFileReader.tail(errors, errorsBefore, OUTPUT_BYTES), OUTPUT_LINES)
                 .forEach(line -> lines.add("standard error:  " + shown(line)));
         return new UnusableSystemException("the program of " + name + " " + how + Excerpts.indented(lines));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.machines.Machines;
 import dev.faultline.machines.Packed;
-import dev.faultline.spark.SparkSource;
+import dev.faultline.spark.SparkMachinesLauncher;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class SparkClusterTest {
 
     @BeforeAll
     static void reach() throws Exception {
-        machines = new SparkSource()
+        machines = new SparkMachinesLauncher()
                 .reach("local-cluster[1,1,600]", Map.of("spark.faultline.sent", "true"), folder.resolve("spark.log"));
     }
 

@@ -2,15 +2,15 @@ package dev.faultline.clients.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.faultline.clients.internal.http.Condition.Truth;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.clients.internal.http.ReplyCondition.Truth;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A {@link Condition} for a command. The exit code takes the place of the status, and the output that of the body. */
+/** A {@link ReplyCondition} for a command. The exit code takes the place of the status, and the output that of the body. */
 public final class CommandCondition {
     private static final Pattern FORM =
             Pattern.compile("(?s)(?:exit\\s+(1?\\d?\\d|2[0-4]\\d|25[0-5])(?:\\s+(?:and\\s+)?|$))?(.*)");

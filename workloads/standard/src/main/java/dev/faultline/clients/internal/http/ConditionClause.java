@@ -1,8 +1,8 @@
 package dev.faultline.clients.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.faultline.clients.internal.http.Condition.Truth;
-import dev.faultline.harness.store.internal.CheckRecord.Outcome;
+import dev.faultline.clients.internal.http.ReplyCondition.Truth;
+import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param present whether there must be something at that place
  * @param comparison what must be there; empty for anything
  */
-record ConditionClause(Selector place, boolean present, Optional<Comparison> comparison) {
+record ConditionClause(ReplySelector place, boolean present, Optional<ValueComparison> comparison) {
     private static final String START = "(?:[/$]|(?:header|cookie)\\s+)";
     private static final String OPERATOR = "[=!<>]=|[=<>]|(?<=\\s)matches(?=\\s)";
 
@@ -69,13 +69,13 @@ record ConditionClause(Selector place, boolean present, Optional<Comparison> com
                     "\"" + text + "\" must be " + others + " or tests joined by \"and\": has /a,"
                             + " no /a, or a comparison such as /a=0 with =, !=, <, <=, >, >= or matches");
         }
-        Selector place = Selector.of(
+        ReplySelector place = ReplySelector.of(
                 presence.matches() ? presence.group(2) : compared.group(1).replaceFirst("^output", "\\$"));
         try {
             return presence.matches()
                     ? new ConditionClause(place, presence.group(1).equals("has"), Optional.empty())
                     : new ConditionClause(
-                            place, true, Optional.of(Comparison.of(compared.group(2), compared.group(3))));
+                            place, true, Optional.of(ValueComparison.of(compared.group(2), compared.group(3))));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("\"" + text + "\" " + e.getMessage(), e);
         }
@@ -119,14 +119,14 @@ record ConditionClause(Selector place, boolean present, Optional<Comparison> com
 
     /** A pattern takes part only if an equality gives the value. */
     private boolean allowsSomeValue(List<ConditionClause> all) {
-        List<Comparison> here = all.stream()
+        List<ValueComparison> here = all.stream()
                 .filter(this::hasPlaceOf)
                 .flatMap(clause -> clause.comparison.stream())
                 .toList();
-        boolean given = here.stream().anyMatch(Comparison::isEquality);
+        boolean given = here.stream().anyMatch(ValueComparison::isEquality);
         return here.isEmpty()
                 || here.stream()
-                        .flatMap(Comparison::samples)
+                        .flatMap(ValueComparison::samples)
                         .anyMatch(
                                 value -> here.stream().allMatch(it -> (it.isPattern() && !given) || it.accepts(value)));
     }
@@ -157,7 +157,8 @@ record ConditionClause(Selector place, boolean present, Optional<Comparison> com
         }
         boolean unreadable = !isJson
                 && !content.asText().isEmpty()
-                && (found.isEmpty() || comparison.filter(Comparison::isOrder).isPresent());
+                && (found.isEmpty()
+                        || comparison.filter(ValueComparison::isOrder).isPresent());
         return unreadable
                 ? Truth.UNDECIDED
                 : Truth.of(found.filter(this::accepts).isPresent());
@@ -167,7 +168,7 @@ record ConditionClause(Selector place, boolean present, Optional<Comparison> com
     private boolean isMisread(JsonNode content) {
         Matcher start = AMBIGUOUS.matcher(place.text());
         return start.lookingAt()
-                && (start.group(1).isEmpty() ? Selector.WHOLE : Selector.of(start.group(1)))
+                && (start.group(1).isEmpty() ? ReplySelector.WHOLE : ReplySelector.of(start.group(1)))
                         .find(content)
                         .filter(start.group(2) == null ? JsonNode::isArray : JsonNode::isNumber)
                         .isPresent();

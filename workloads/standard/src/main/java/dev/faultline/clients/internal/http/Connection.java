@@ -3,7 +3,7 @@ package dev.faultline.clients.internal.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.harness.client.DefiniteFailure;
-import dev.faultline.harness.client.internal.OverdueRequests;
+import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
 import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -54,12 +54,12 @@ final class Connection implements AutoCloseable {
             .build();
 
     private final URI server;
-    private final Server settings;
+    private final ServerAddress settings;
     private final Clock clock;
     private final byte[] buffer = new byte[8 << 10];
     private final HttpCoreContext context = HttpCoreContext.create();
     private @Nullable Open open;
-    private @Nullable OverdueRequests overdue;
+    private @Nullable TimedOutConnectionHolder overdue;
     private long idleSince;
 
     private record Open(SocketChannel channel, DefaultBHttpClientConnection http) {
@@ -70,13 +70,13 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    Connection(Server settings, Clock clock) {
+    Connection(ServerAddress settings, Clock clock) {
         this.server = settings.url();
         this.settings = settings;
         this.clock = clock;
     }
 
-    void handOverTo(OverdueRequests requests) {
+    void handOverTo(TimedOutConnectionHolder requests) {
         overdue = requests;
     }
 
@@ -87,10 +87,10 @@ final class Connection implements AutoCloseable {
      * @throws DefiniteFailure if no connection could be opened, so that nothing was sent
      * @throws IOException if the request may have reached the server
      */
-    Reply send(Request request, long deadline) throws DefiniteFailure, IOException {
+    Reply send(PreparedRequest request, long deadline) throws DefiniteFailure, IOException {
         Open used = connected(deadline);
         DefaultBHttpClientConnection http = used.http();
-        long hangUpAt = clock.nanos() + OverdueRequests.OPEN_MAX.toNanos();
+        long hangUpAt = clock.nanos() + TimedOutConnectionHolder.OPEN_MAX.toNanos();
         ReplyReader reader = new ReplyReader();
         ClassicHttpRequest message = message(request);
         boolean sent = false;
@@ -170,7 +170,7 @@ final class Connection implements AutoCloseable {
         return http;
     }
 
-    private ClassicHttpRequest message(Request request) {
+    private ClassicHttpRequest message(PreparedRequest request) {
         ClassicHttpRequest message = new BasicClassicHttpRequest(request.method(), null, null, request.target());
         settings.headers().forEach(message::setHeader);
         message.setHeader("User-Agent", "faultline");
@@ -192,7 +192,7 @@ final class Connection implements AutoCloseable {
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
         private @Nullable ClassicHttpResponse response;
 
-        Reply read(DefaultBHttpClientConnection http, Request request, byte[] chunk, long deadline)
+        Reply read(DefaultBHttpClientConnection http, PreparedRequest request, byte[] chunk, long deadline)
                 throws IOException, HttpException {
             while (response == null || response.getCode() < 200) {
                 http.setSocketTimeout(Timeout.ofMilliseconds(millisUntil(deadline)));

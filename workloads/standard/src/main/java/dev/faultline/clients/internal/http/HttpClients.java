@@ -1,7 +1,7 @@
 package dev.faultline.clients.internal.http;
 
 import dev.faultline.clients.Login;
-import dev.faultline.clients.internal.http.Endpoint.Shared;
+import dev.faultline.clients.internal.http.DeclaredOperation.Shared;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Node;
@@ -44,12 +44,12 @@ public final class HttpClients implements TakesOperations {
     private static final Pattern URL = Pattern.compile("(https?://)(?:([^/?#]*)@)?([^/?#@]+)([^#]*)(?:#.*)?");
 
     /** By section and function. */
-    private final Map<String, Map<String, Endpoint>> sections = new HashMap<>();
+    private final Map<String, Map<String, DeclaredOperation>> sections = new HashMap<>();
 
     /** Each run's state, for as long as the run holds its options. */
     private final Map<Options, Run> runs = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private final Optional<Endpoint> loginRequest;
+    private final Optional<DeclaredOperation> loginRequest;
     private final Function<Node, String> server;
     private final Login login;
     private final boolean loginExpires;
@@ -93,11 +93,11 @@ public final class HttpClients implements TakesOperations {
             throw url.wrong("cannot have a login or a query; use the header Authorization, or each request's path");
         }
         server = servers.apply(parts.group(1) + parts.group(3));
-        String prefix = Template.legalInUrl(parts.group(4).replaceFirst("/+$", ""));
+        String prefix = PlaceholderTemplate.legalInUrl(parts.group(4).replaceFirst("/+$", ""));
         Shared shared = shared(all, prefix);
         loginExpires = !shared.expired().isEmpty();
         loginRequest = all.get(OperationSignature.LOGIN)
-                .map(given -> Endpoint.of(OperationSignature.OF_LOGIN, given, shared, Set.of()));
+                .map(given -> DeclaredOperation.of(OperationSignature.OF_LOGIN, given, shared, Set.of()));
         for (String workload : workloads) {
             all.get(workload).ifPresent(section -> sections.put(workload, endpoints(section, shared)));
         }
@@ -112,15 +112,15 @@ public final class HttpClients implements TakesOperations {
         return new Shared(
                 all,
                 prefix,
-                login.map(given -> Captures.of(given, Set.of()).names()).orElse(Set.of()),
+                login.map(given -> CapturedValues.of(given, Set.of()).names()).orElse(Set.of()),
                 login.flatMap(given -> given.get("expired"))
                         .map(given -> given.each().stream()
-                                .map(one -> one.parse(Condition::of))
+                                .map(one -> one.parse(ReplyCondition::of))
                                 .toList())
-                        .orElse(List.of(Condition.of("401"))));
+                        .orElse(List.of(ReplyCondition.of("401"))));
     }
 
-    private void requireUsable(Endpoint request, DeclarationNode declared) {
+    private void requireUsable(DeclaredOperation request, DeclarationNode declared) {
         if (sections.values().stream().flatMap(all -> all.values().stream()).noneMatch(request.captures()::areUsedBy)) {
             throw declared.wrong("no request uses a value that it captures, as with capture: {token: /access_token}"
                     + " and headers: {Authorization: \"Bearer {token}\"}");
@@ -142,10 +142,11 @@ public final class HttpClients implements TakesOperations {
     /** The declaration that a plain URL stands for: a probe that gets this URL. */
     public static Map<String, ?> probing(String url) {
         Matcher parts = new DeclarationNode("", "", url).parse(HttpClients::parts);
-        String target = Template.legalInUrl(parts.group(4));
+        String target = PlaceholderTemplate.legalInUrl(parts.group(4));
         Map<String, String> headers = new HashMap<>();
         if (parts.group(2) != null) {
-            String login = URI.create("//" + Template.legalInUrl(parts.group(2)).replace("@", "%40") + "@host")
+            String login = URI.create("//"
+                            + PlaceholderTemplate.legalInUrl(parts.group(2)).replace("@", "%40") + "@host")
                     .getUserInfo();
             byte[] bytes = (login.contains(":") ? login : login + ":").getBytes(StandardCharsets.UTF_8);
             headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
@@ -177,29 +178,30 @@ public final class HttpClients implements TakesOperations {
         }
     }
 
-    private static Map<String, Endpoint> endpoints(DeclarationNode section, Shared shared) {
+    private static Map<String, DeclaredOperation> endpoints(DeclarationNode section, Shared shared) {
         List<OperationSignature> signatures = OperationSignature.ALL.stream()
                 .filter(signature -> signature.section().equals(section.name()))
                 .toList();
         // The section of a workload with a single operation is that operation.
         if (signatures.size() == 1) {
-            return Map.of(signatures.get(0).function(), Endpoint.of(signatures.get(0), section, shared, Set.of()));
+            return Map.of(
+                    signatures.get(0).function(), DeclaredOperation.of(signatures.get(0), section, shared, Set.of()));
         }
         section.allow(signatures.stream().map(OperationSignature::function).toList());
-        Map<String, Endpoint> endpoints = new LinkedHashMap<>();
+        Map<String, DeclaredOperation> endpoints = new LinkedHashMap<>();
         for (OperationSignature signature : signatures) {
             String function = signature.function();
             if (!List.of("cas", "delete").contains(function)
                     || section.get(function).isPresent()) {
-                Endpoint read = endpoints.get("read");
+                DeclaredOperation read = endpoints.get("read");
                 Set<String> versions = read == null ? Set.of() : read.captures().names();
-                endpoints.put(function, Endpoint.of(signature, section.need(function), shared, versions));
+                endpoints.put(function, DeclaredOperation.of(signature, section.need(function), shared, versions));
             }
         }
         return endpoints;
     }
 
-    private Map<String, Endpoint> endpoints(String workload) {
+    private Map<String, DeclaredOperation> endpoints(String workload) {
         return sections.getOrDefault(OperationSignature.sectionOf(workload), Map.of());
     }
 
@@ -239,8 +241,8 @@ public final class HttpClients implements TakesOperations {
     @Override
     public Optional<String> checkBeforeLoad(String workload, Node node, Options options, Duration timeout)
             throws InterruptedException {
-        try (HttpProcess process = process(workload, node, options, timeout, Path.of(""))) {
-            return new Preflight(workload, process).run();
+        try (OperationExecutor process = process(workload, node, options, timeout, Path.of(""))) {
+            return new PreflightRead(workload, process).run();
         }
     }
 
@@ -249,20 +251,20 @@ public final class HttpClients implements TakesOperations {
         return process(workload, node, options, timeout, log);
     }
 
-    private HttpProcess process(String workload, Node node, Options options, Duration timeout, Path log) {
+    private OperationExecutor process(String workload, Node node, Options options, Duration timeout, Path log) {
         Clock clock = Clock.system();
         Run run = runs.computeIfAbsent(options, any -> new Run(new AddedElements(), new ConcurrentHashMap<>()));
         Optional<LoginSession> session = loginRequest.map(request ->
                 run.sessions().computeIfAbsent(node.name(), name -> new LoginSession(request, login, loginExpires)));
         Optional<String> authorization = session.isPresent() ? Optional.empty() : login.authorization();
         Connection connection =
-                new Connection(Server.of(URI.create(server.apply(node)), node, login, authorization), clock);
-        Sender sender = new Sender(connection, clock, session, resends(options));
-        Map<String, Endpoint> endpoints = endpoints(workload);
+                new Connection(ServerAddress.of(URI.create(server.apply(node)), node, login, authorization), clock);
+        RetryingSender sender = new RetryingSender(connection, clock, session, resends(options));
+        Map<String, DeclaredOperation> endpoints = endpoints(workload);
         Optional<VersionedWrites> versioned = Optional.ofNullable(endpoints.get("read"))
                 .filter(read -> !read.captures().names().isEmpty())
                 .map(read -> new VersionedWrites(read, sender));
-        return new HttpProcess(endpoints, sender, timeout, run.added(), versioned, new ReplyLog(log));
+        return new OperationExecutor(endpoints, sender, timeout, run.added(), versioned, new ReplyLog(log));
     }
 
     /** Without a workload, the client can only probe: {@code read} means something else in each of the others. */

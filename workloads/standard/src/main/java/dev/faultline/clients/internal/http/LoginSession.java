@@ -3,7 +3,7 @@ package dev.faultline.clients.internal.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.clients.Login;
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
-import dev.faultline.clients.internal.http.Sender.Sent;
+import dev.faultline.clients.internal.http.RetryingSender.Sent;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.secret.Secret;
@@ -21,7 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * slow or limited in rate. Nodes do not share them, because each may keep its own sessions.
  */
 final class LoginSession {
-    private final Endpoint endpoint;
+    private final DeclaredOperation endpoint;
     private final Login login;
     private final boolean expires;
     private final Lock loggingIn = new ReentrantLock();
@@ -32,13 +32,13 @@ final class LoginSession {
     /** The credentials from before a renewal, which the server has not refused. */
     private volatile Map<String, Object> previous = Map.of();
 
-    LoginSession(Endpoint endpoint, Login login, boolean expires) {
+    LoginSession(DeclaredOperation endpoint, Login login, boolean expires) {
         this.endpoint = endpoint;
         this.login = login;
         this.expires = expires;
     }
 
-    boolean isNeededBy(Endpoint operation) {
+    boolean isNeededBy(DeclaredOperation operation) {
         return endpoint.captures().areUsedBy(operation);
     }
 
@@ -48,7 +48,7 @@ final class LoginSession {
      * @throws DefiniteFailure if the server did not answer the login
      * @throws UnusableReply if it refused the login, or its reply lacks a value
      */
-    Map<String, Object> credentials(Sender sender, long deadline)
+    Map<String, Object> credentials(RetryingSender sender, long deadline)
             throws DefiniteFailure, UnusableReply, InterruptedException {
         Map<String, Object> known = Objects.requireNonNull(current.get());
         if (!known.isEmpty()) {
@@ -85,7 +85,8 @@ final class LoginSession {
     }
 
     /** A server may refuse a second login, for example if it has lost its users. The old credentials can still show that loss. */
-    private Map<String, Object> logInOrKeep(Sender sender, long deadline) throws DefiniteFailure, UnusableReply {
+    private Map<String, Object> logInOrKeep(RetryingSender sender, long deadline)
+            throws DefiniteFailure, UnusableReply {
         try {
             return logIn(sender, deadline);
         } catch (UnusableReply e) {
@@ -96,8 +97,8 @@ final class LoginSession {
         }
     }
 
-    private Map<String, Object> logIn(Sender sender, long deadline) throws DefiniteFailure, UnusableReply {
-        Request request = request(sender.clock().nanos());
+    private Map<String, Object> logIn(RetryingSender sender, long deadline) throws DefiniteFailure, UnusableReply {
+        PreparedRequest request = request(sender.clock().nanos());
         Sent sent = sender.exchange(request, endpoint.outcomes(), deadline);
         if (sent.reply() == null) {
             throw new DefiniteFailure(sent.error());
@@ -125,18 +126,18 @@ final class LoginSession {
     }
 
     /** The settings user, password and token go into a header, unless the request has placeholders for them. */
-    private Request request(long nanos) {
+    private PreparedRequest request(long nanos) {
         Map<String, Object> values = endpoint.captures().missing();
         values.put(OperationSignature.ID, new Invocation(nanos, 0, -2, OperationSignature.LOGIN, null).id());
         login.user().ifPresent(user -> values.put(OperationSignature.USER, user));
         login.password().ifPresent(password -> values.put(OperationSignature.PASSWORD, password));
-        Request request = endpoint.request(values);
+        PreparedRequest request = endpoint.request(values);
         if (endpoint.template().uses(OperationSignature.USER)
                 || endpoint.template().uses(OperationSignature.PASSWORD)) {
             return request;
         }
         Map<String, String> headers = new HashMap<>(request.headers());
         login.authorization().ifPresent(value -> headers.putIfAbsent("Authorization", value));
-        return new Request(request.method(), request.target(), headers, request.body());
+        return new PreparedRequest(request.method(), request.target(), headers, request.body());
     }
 }

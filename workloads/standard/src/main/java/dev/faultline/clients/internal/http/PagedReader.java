@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * @param first the cursor or the number of the first page, if it is declared
  * @param last marks the last page, in addition to the usual sign of each style
  */
-record PagedReader(Style style, Selector place, Optional<Object> first, List<Condition> last) {
+record PagedReader(Style style, ReplySelector place, Optional<Object> first, List<ReplyCondition> last) {
     static final String CURSOR = "cursor";
     static final String OFFSET = "offset";
     static final String PAGE = "page";
@@ -51,10 +51,10 @@ record PagedReader(Style style, Selector place, Optional<Object> first, List<Con
 
     static PagedReader of(DeclarationNode operation, RequestTemplate request) {
         Optional<DeclarationNode> next = operation.get("next");
-        Optional<Selector> cursor = ResultExtractor.selector(operation, CURSOR);
-        List<Condition> last = operation.get("last").stream()
+        Optional<ReplySelector> cursor = ResultExtractor.selector(operation, CURSOR);
+        List<ReplyCondition> last = operation.get("last").stream()
                 .flatMap(all -> all.each().stream())
-                .map(condition -> condition.parse(Condition::of))
+                .map(condition -> condition.parse(ReplyCondition::of))
                 .toList();
         if (cursor.isPresent() != request.uses(CURSOR)) {
             throw operation.wrong("pages with a cursor need both {cursor} in the request and the setting cursor, which"
@@ -67,11 +67,12 @@ record PagedReader(Style style, Selector place, Optional<Object> first, List<Con
         Optional<Object> first = operation.get("first").map(given -> first(given, request));
         if (next.isPresent()) {
             return next.get().text().equals("link")
-                    ? new PagedReader(Style.LINK_HEADER, Selector.WHOLE, first, last)
-                    : new PagedReader(Style.LINK_IN_BODY, next.get().parse(Selector::of), first, last);
+                    ? new PagedReader(Style.LINK_HEADER, ReplySelector.WHOLE, first, last)
+                    : new PagedReader(Style.LINK_IN_BODY, next.get().parse(ReplySelector::of), first, last);
         }
         Style counted = request.uses(OFFSET) ? Style.OFFSET : request.uses(PAGE) ? Style.PAGE : Style.SINGLE;
-        return new PagedReader(cursor.isPresent() ? Style.CURSOR : counted, cursor.orElse(Selector.WHOLE), first, last);
+        return new PagedReader(
+                cursor.isPresent() ? Style.CURSOR : counted, cursor.orElse(ReplySelector.WHOLE), first, last);
     }
 
     private static Object first(DeclarationNode given, RequestTemplate request) {
@@ -85,7 +86,7 @@ record PagedReader(Style style, Selector place, Optional<Object> first, List<Con
         if (!request.uses(CURSOR)) {
             throw given.wrong("applies only to a request with {cursor} or {page}");
         }
-        return text.equals("null") ? NullNode.getInstance() : text.equals("omit") ? Template.MISSING : text;
+        return text.equals("null") ? NullNode.getInstance() : text.equals("omit") ? PlaceholderTemplate.MISSING : text;
     }
 
     /** The placeholders of the first request. Pages count from 0, because a wrong 1 would skip a page unnoticed. */
@@ -202,11 +203,12 @@ record PagedReader(Style style, Selector place, Optional<Object> first, List<Con
     /** Whether the reply is an error that is declared to end the pages, as with {@code last: 404}. */
     boolean isPastTheEnd(Reply reply) {
         return reply.status() / 100 != 2
-                && last.stream().anyMatch(condition -> condition.test(reply) == Condition.Truth.TRUE);
+                && last.stream().anyMatch(condition -> condition.test(reply) == ReplyCondition.Truth.TRUE);
     }
 
     private boolean isLast(Reply reply, List<Long> page) throws UnusableReply {
-        if (!last.isEmpty() && last.stream().anyMatch(condition -> condition.test(reply) == Condition.Truth.TRUE)) {
+        if (!last.isEmpty()
+                && last.stream().anyMatch(condition -> condition.test(reply) == ReplyCondition.Truth.TRUE)) {
             return true;
         }
         if (style == Style.SINGLE && (!last.isEmpty() || !link(reply).isEmpty())) {
@@ -249,8 +251,8 @@ record PagedReader(Style style, Selector place, Optional<Object> first, List<Con
      * request's tokens must not go to another server.
      */
     private static String resolve(String current, String link) {
-        String target =
-                Template.legalInUrl(link.replaceFirst("^(\\w+:)?//[^/?]*", "").replaceFirst("#.*", ""));
+        String target = PlaceholderTemplate.legalInUrl(
+                link.replaceFirst("^(\\w+:)?//[^/?]*", "").replaceFirst("#.*", ""));
         String path = current.replaceFirst("\\?.*", "");
         if (target.startsWith("/") || target.startsWith("?")) {
             return target.startsWith("/") ? target : path + target;

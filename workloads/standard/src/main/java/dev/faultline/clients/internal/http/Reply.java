@@ -33,7 +33,7 @@ final class Reply {
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
             .build();
 
-    private final Request request;
+    private final PreparedRequest request;
     private final HttpResponse head;
     private final String text;
     private final boolean delimited;
@@ -46,12 +46,12 @@ final class Reply {
      * @param delimited whether the server marked the end of the body other than by closing the connection
      * @throws EOFException if the connection ended in the middle of a compressed body
      */
-    Reply(Request request, HttpResponse head, byte[] body, boolean delimited) throws EOFException {
+    Reply(PreparedRequest request, HttpResponse head, byte[] body, boolean delimited) throws EOFException {
         this.request = request;
         this.head = head;
         String coding = String.join(",", header("content-encoding"));
         boolean compressed = body.length > 0 && !coding.matches("(?i)identity|");
-        Optional<byte[]> plain = compressed ? ContentCoding.decode(coding, body, delimited) : Optional.of(body);
+        Optional<byte[]> plain = compressed ? BodyDecompressor.decode(coding, body, delimited) : Optional.of(body);
         String decoded = new String(plain.orElse(body), UTF_8);
         this.text = decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded;
         this.encoded = plain.isEmpty();
@@ -59,7 +59,7 @@ final class Reply {
         this.delimited = delimited || (compressed && !encoded);
     }
 
-    Request request() {
+    PreparedRequest request() {
         return request;
     }
 

@@ -1,6 +1,6 @@
 package dev.faultline.clients.internal.http;
 
-import dev.faultline.clients.internal.http.Condition.Truth;
+import dev.faultline.clients.internal.http.ReplyCondition.Truth;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The outcome is unknown if no condition holds, if two tie, or
  * if a test of the body that cannot be evaluated might have changed it.
  */
-record ReplyClassifier(Map<Condition, Meaning> meanings) {
+record ReplyClassifier(Map<ReplyCondition, Meaning> meanings) {
     /** These client errors ask for another attempt, and say nothing about the data. */
     private static final Set<Integer> TRY_AGAIN = Set.of(408, 421, 425, 429);
 
@@ -46,12 +46,12 @@ record ReplyClassifier(Map<Condition, Meaning> meanings) {
      * @param shared the whole {@code client} setting, whose {@code ok} and {@code failed} are defaults
      * @param expired the conditions under which the operation needs a new login
      */
-    static ReplyClassifier of(DeclarationNode operation, DeclarationNode shared, List<Condition> expired) {
-        Map<Condition, Meaning> meanings = new LinkedHashMap<>();
+    static ReplyClassifier of(DeclarationNode operation, DeclarationNode shared, List<ReplyCondition> expired) {
+        Map<ReplyCondition, Meaning> meanings = new LinkedHashMap<>();
         if (operation.get("ok").isEmpty() && shared.get("ok").isEmpty()) {
-            OK_BY_DEFAULT.forEach(status -> meanings.put(Condition.of(status), Meaning.OK));
+            OK_BY_DEFAULT.forEach(status -> meanings.put(ReplyCondition.of(status), Meaning.OK));
         }
-        Map<Condition, Meaning> defaults = declared(shared);
+        Map<ReplyCondition, Meaning> defaults = declared(shared);
         defaults.values().removeIf(meaning -> operation.get(meaning.setting()).isPresent());
         meanings.putAll(defaults);
         meanings.putAll(declared(operation));
@@ -62,12 +62,12 @@ record ReplyClassifier(Map<Condition, Meaning> meanings) {
         return new ReplyClassifier(meanings);
     }
 
-    private static Map<Condition, Meaning> declared(DeclarationNode part) {
-        Map<Condition, Meaning> meanings = new LinkedHashMap<>();
+    private static Map<ReplyCondition, Meaning> declared(DeclarationNode part) {
+        Map<ReplyCondition, Meaning> meanings = new LinkedHashMap<>();
         Stream.of(Meaning.OK, Meaning.ABSENT, Meaning.REJECTED, Meaning.FAILED).forEach(meaning -> {
             for (DeclarationNode one :
                     part.get(meaning.setting()).map(DeclarationNode::each).orElse(List.of())) {
-                Meaning earlier = meanings.put(one.parse(Condition::of), meaning);
+                Meaning earlier = meanings.put(one.parse(ReplyCondition::of), meaning);
                 if (earlier != null && earlier != meaning) {
                     throw one.wrong(one.text() + " is already listed under " + earlier.setting());
                 }
@@ -77,9 +77,9 @@ record ReplyClassifier(Map<Condition, Meaning> meanings) {
     }
 
     Meaning of(Reply reply) {
-        Map<Condition, Meaning> best = best(reply);
+        Map<ReplyCondition, Meaning> best = best(reply);
         Set<Meaning> candidates = new HashSet<>(best.values());
-        if (best.keySet().stream().noneMatch(Condition::testsBody)) {
+        if (best.keySet().stream().noneMatch(ReplyCondition::testsBody)) {
             candidates.addAll(undecided(reply).values());
         }
         return !best.isEmpty() && candidates.size() == 1 ? candidates.iterator().next() : Meaning.UNKNOWN;
@@ -92,7 +92,7 @@ record ReplyClassifier(Map<Condition, Meaning> meanings) {
      * @param hasResult whether the operation returns data. A write of unknown outcome still takes part in the check.
      */
     Optional<String> gap(Reply reply, boolean hasResult) {
-        Map<Condition, Meaning> best = best(reply);
+        Map<ReplyCondition, Meaning> best = best(reply);
         Set<Meaning> held = EnumSet.noneOf(Meaning.class);
         held.addAll(best.values());
         if (held.size() > 1) {
@@ -118,8 +118,8 @@ record ReplyClassifier(Map<Condition, Meaning> meanings) {
     }
 
     /** The conditions that hold and that no other one wins over. */
-    private Map<Condition, Meaning> best(Reply reply) {
-        Map<Condition, Meaning> held = tested(reply, Truth.TRUE);
+    private Map<ReplyCondition, Meaning> best(Reply reply) {
+        Map<ReplyCondition, Meaning> held = tested(reply, Truth.TRUE);
         if (held.entrySet().stream()
                 .anyMatch(entry -> entry.getKey().hasTests() && entry.getValue() == Meaning.EXPIRED)) {
             // The reply to a request that was not executed lacks the fields that other conditions test for absence.
@@ -130,15 +130,18 @@ record ReplyClassifier(Map<Condition, Meaning> meanings) {
                         && (entry.getValue() == Meaning.ABSENT || entry.getValue() == Meaning.REJECTED))) {
             held.values().removeIf(Meaning.OK::equals);
         }
-        int max = held.keySet().stream().mapToInt(Condition::specificity).max().orElse(0);
+        int max = held.keySet().stream()
+                .mapToInt(ReplyCondition::specificity)
+                .max()
+                .orElse(0);
         held.keySet().removeIf(condition -> condition.specificity() < max);
-        Set<Condition> rivals = Set.copyOf(held.keySet());
+        Set<ReplyCondition> rivals = Set.copyOf(held.keySet());
         held.keySet().removeIf(condition -> rivals.stream().anyMatch(rival -> rival.narrows(condition)));
         return held;
     }
 
-    private Map<Condition, Meaning> undecided(Reply reply) {
-        Map<Condition, Meaning> undecided = tested(reply, Truth.UNDECIDED);
+    private Map<ReplyCondition, Meaning> undecided(Reply reply) {
+        Map<ReplyCondition, Meaning> undecided = tested(reply, Truth.UNDECIDED);
         if (reply.isEmpty()) {
             // With "ok: no /errors" for the whole client, "absent: 204" must still decide.
             undecided.values().removeIf(Meaning.OK::equals);
@@ -146,8 +149,8 @@ record ReplyClassifier(Map<Condition, Meaning> meanings) {
         return undecided;
     }
 
-    private Map<Condition, Meaning> tested(Reply reply, Truth truth) {
-        Map<Condition, Meaning> tested = new LinkedHashMap<>(meanings);
+    private Map<ReplyCondition, Meaning> tested(Reply reply, Truth truth) {
+        Map<ReplyCondition, Meaning> tested = new LinkedHashMap<>(meanings);
         tested.keySet().removeIf(condition -> condition.test(reply) != truth);
         return tested;
     }

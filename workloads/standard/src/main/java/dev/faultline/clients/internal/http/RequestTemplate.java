@@ -1,6 +1,6 @@
 package dev.faultline.clients.internal.http;
 
-import dev.faultline.clients.internal.http.Template.Escape;
+import dev.faultline.clients.internal.http.PlaceholderTemplate.Escape;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import java.util.Collection;
@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  */
 record RequestTemplate(
         String method,
-        Template target,
-        Map<String, Template> headers,
-        Optional<Template> body,
+        PlaceholderTemplate target,
+        Map<String, PlaceholderTemplate> headers,
+        Optional<PlaceholderTemplate> body,
         Set<String> placeholders) {
     private static final Pattern LINE = Pattern.compile("(?s)([A-Z]+)\\s+(/\\S*)(?:\\s+(.+))?");
     private static final String TYPE = "Content-Type";
@@ -36,7 +36,11 @@ record RequestTemplate(
     private static final Pattern MEMBER_WITH_GAP = Pattern.compile(",\\s*" + MEMBER);
     private static final Pattern FIRST_MEMBER_WITH_GAP = Pattern.compile(MEMBER + "\\s*,?\\s*");
 
-    private RequestTemplate(String method, Template target, Map<String, Template> headers, Optional<Template> body) {
+    private RequestTemplate(
+            String method,
+            PlaceholderTemplate target,
+            Map<String, PlaceholderTemplate> headers,
+            Optional<PlaceholderTemplate> body) {
         this(
                 method,
                 target,
@@ -59,7 +63,7 @@ record RequestTemplate(
             throw request.wrong("must have the form METHOD /PATH, optionally followed by a body, as in"
                     + " PUT /items/{key} {value}; not \"" + request.text() + "\"");
         }
-        Map<String, Template> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<String, PlaceholderTemplate> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Stream.of(shared, operation)
                 .flatMap(part -> part.get("headers").stream())
                 .flatMap(all -> all.entries().stream())
@@ -72,13 +76,13 @@ record RequestTemplate(
         Optional<String> content = form.map(RequestTemplate::form).or(() -> text);
         maskSecrets(line.group(2) + " " + content.orElse(""), allowed);
         content.ifPresent(given -> headers.putIfAbsent(
-                TYPE, Template.of(form.isPresent() ? FORM : type(given), Escape.HEADER, List.of())));
+                TYPE, PlaceholderTemplate.of(form.isPresent() ? FORM : type(given), Escape.HEADER, List.of())));
         return new RequestTemplate(
                 line.group(1),
-                request.parse(whole -> Template.of(line.group(2), Escape.URL, allowed)),
+                request.parse(whole -> PlaceholderTemplate.of(line.group(2), Escape.URL, allowed)),
                 headers,
                 content.map(given -> form.isPresent()
-                        ? request.parse(whole -> Template.of(given, Escape.URL, allowed))
+                        ? request.parse(whole -> PlaceholderTemplate.of(given, Escape.URL, allowed))
                         : request.parse(whole -> body(given, headers, allowed))));
     }
 
@@ -86,21 +90,21 @@ record RequestTemplate(
     private static void maskSecrets(String request, Collection<String> allowed) {
         Secret.in(request).stream()
                 .map(Secret.Found::secret)
-                .filter(secret -> Template.PLACEHOLDER
+                .filter(secret -> PlaceholderTemplate.PLACEHOLDER
                         .matcher(secret.value())
                         .results()
-                        .noneMatch(found -> Template.isPlaceholder(found.group(1), allowed)))
+                        .noneMatch(found -> PlaceholderTemplate.isPlaceholder(found.group(1), allowed)))
                 .forEach(Secrets::add);
     }
 
-    private static Template header(DeclarationNode header, Collection<String> allowed) {
+    private static PlaceholderTemplate header(DeclarationNode header, Collection<String> allowed) {
         if (!header.name().matches("[\\w!#$%&'*+.^`|~-]+")) {
             throw header.wrong("is not a valid name for a header");
         }
         if (header.name().matches("(?i)content-length|transfer-encoding")) {
             throw header.wrong("is set by Faultline; remove it");
         }
-        Template template = header.parse(text -> Template.of(text, Escape.HEADER, allowed));
+        PlaceholderTemplate template = header.parse(text -> PlaceholderTemplate.of(text, Escape.HEADER, allowed));
         if (Secret.isName(header.name()) && template.names().isEmpty()) {
             // A server may repeat the token without its scheme, such as Bearer.
             Secrets.add(Secret.of(header.name(), header.text().replaceFirst("^[A-Za-z]+ +", "")));
@@ -110,25 +114,27 @@ record RequestTemplate(
 
     private static String form(DeclarationNode fields) {
         return fields.entries().stream()
-                .map(field -> Template.formField(field.name()) + "=" + Template.formField(field.text()))
+                .map(field ->
+                        PlaceholderTemplate.formField(field.name()) + "=" + PlaceholderTemplate.formField(field.text()))
                 .collect(Collectors.joining("&"));
     }
 
     private static String type(String body) {
         boolean json = body.equals("{balances}")
                 || (body.matches("(?s)[{\\[].*")
-                        && !Template.PLACEHOLDER.matcher(body).lookingAt());
+                        && !PlaceholderTemplate.PLACEHOLDER.matcher(body).lookingAt());
         return json ? "application/json" : "text/plain; charset=utf-8";
     }
 
-    private static Template body(String text, Map<String, Template> headers, Collection<String> allowed) {
+    private static PlaceholderTemplate body(
+            String text, Map<String, PlaceholderTemplate> headers, Collection<String> allowed) {
         String type = Optional.ofNullable(headers.get(TYPE))
                 .map(header -> header.literals().get(0).toLowerCase(Locale.ROOT))
                 .orElse("");
         if (!type.matches("[^;]*[/+]json\\s*(;.*)?")) {
-            return Template.of(text, type.startsWith(FORM) ? Escape.URL : Escape.TEXT, allowed);
+            return PlaceholderTemplate.of(text, type.startsWith(FORM) ? Escape.URL : Escape.TEXT, allowed);
         }
-        Template json = Template.of(text, Escape.JSON, allowed);
+        PlaceholderTemplate json = PlaceholderTemplate.of(text, Escape.JSON, allowed);
         if (Reply.parsed(json.fill(allowed.stream().collect(Collectors.toMap(name -> name, name -> 1L))))
                 .isEmpty()) {
             throw new IllegalArgumentException(
@@ -141,12 +147,12 @@ record RequestTemplate(
         return placeholders.contains(placeholder);
     }
 
-    /** Leaves out each header, query parameter, form field and JSON member whose value is {@link Template#MISSING}. */
-    Request fill(Map<String, ?> values) {
+    /** Leaves out each header, query parameter, form field and JSON member whose value is {@link PlaceholderTemplate#MISSING}. */
+    PreparedRequest fill(Map<String, ?> values) {
         Map<String, String> filled = new LinkedHashMap<>();
         headers.forEach((name, template) -> filled.put(name, template.fill(values)));
-        filled.values().removeIf(value -> value.contains(Template.GAP));
-        return new Request(
+        filled.values().removeIf(value -> value.contains(PlaceholderTemplate.GAP));
+        return new PreparedRequest(
                 method,
                 withoutGaps(target, withoutEmptyCursor(values)),
                 filled,
@@ -159,13 +165,13 @@ record RequestTemplate(
             return values;
         }
         Map<String, Object> without = new LinkedHashMap<>(values);
-        without.put(PagedReader.CURSOR, Template.MISSING);
+        without.put(PagedReader.CURSOR, PlaceholderTemplate.MISSING);
         return without;
     }
 
-    private static String withoutGaps(Template template, Map<String, ?> values) {
+    private static String withoutGaps(PlaceholderTemplate template, Map<String, ?> values) {
         String text = template.fill(values);
-        if (!text.contains(Template.GAP)) {
+        if (!text.contains(PlaceholderTemplate.GAP)) {
             return text;
         }
         if (template.escapes().contains(Escape.URL)) {
@@ -175,6 +181,6 @@ record RequestTemplate(
                     .matcher(MEMBER_WITH_GAP.matcher(text).replaceAll(""))
                     .replaceAll("");
         }
-        return text.replace(Template.GAP, "");
+        return text.replace(PlaceholderTemplate.GAP, "");
     }
 }

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
  * @param account for balances that come as a list, the place of the account's number in each item
  * @param balance likewise the place of its balance
  */
-record ResultExtractor(Selector place, Optional<Selector> account, Optional<Selector> balance) {
+record ResultExtractor(ReplySelector place, Optional<ReplySelector> account, Optional<ReplySelector> balance) {
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}(\\.0{1,18})?");
 
     static ResultExtractor of(DeclarationNode operation) {
         ResultExtractor results = new ResultExtractor(
-                selector(operation, "result").orElse(Selector.WHOLE),
+                selector(operation, "result").orElse(ReplySelector.WHOLE),
                 selector(operation, "account"),
                 selector(operation, "balance"));
         if (results.account.isPresent() != results.balance.isPresent()) {
@@ -30,8 +30,8 @@ record ResultExtractor(Selector place, Optional<Selector> account, Optional<Sele
         return results;
     }
 
-    static Optional<Selector> selector(DeclarationNode operation, String setting) {
-        return operation.get(setting).map(declared -> declared.parse(Selector::of));
+    static Optional<ReplySelector> selector(DeclarationNode operation, String setting) {
+        return operation.get(setting).map(declared -> declared.parse(ReplySelector::of));
     }
 
     private JsonNode result(Reply reply) throws UnusableReply {

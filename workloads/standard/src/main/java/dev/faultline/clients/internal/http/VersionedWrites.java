@@ -3,7 +3,7 @@ package dev.faultline.clients.internal.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
-import dev.faultline.clients.internal.http.Sender.Sent;
+import dev.faultline.clients.internal.http.RetryingSender.Sent;
 import dev.faultline.harness.client.TakesOperations;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,8 +27,8 @@ final class VersionedWrites {
     /** Each conflict means that another write succeeded, so a correct server rarely causes this many. */
     private static final int ATTEMPTS_MAX = 20;
 
-    private final Endpoint read;
-    private final Sender sender;
+    private final DeclaredOperation read;
+    private final RetryingSender sender;
     private @Nullable ReadResult lastRead;
 
     /** What a read returned. The value of an absent key is null. */
@@ -44,12 +44,12 @@ final class VersionedWrites {
         }
     }
 
-    VersionedWrites(Endpoint read, Sender sender) {
+    VersionedWrites(DeclaredOperation read, RetryingSender sender) {
         this.read = read;
         this.sender = sender;
     }
 
-    boolean handles(Endpoint write) {
+    boolean handles(DeclaredOperation write) {
         return read.captures().areUsedBy(write);
     }
 
@@ -61,7 +61,7 @@ final class VersionedWrites {
     }
 
     /** A rejected result means that the key held another value than {@code old}. */
-    Sent send(Endpoint write, Map<String, Object> values, long deadline) throws InterruptedException {
+    Sent send(DeclaredOperation write, Map<String, Object> values, long deadline) throws InterruptedException {
         Object expected = values.get("old");
         try {
             ReadResult seen = lastRead;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.clients.ClientKinds;
 import dev.faultline.clients.Loopback;
 import dev.faultline.harness.client.TakesOperations;
-import dev.faultline.harness.client.internal.OverdueRequests;
+import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
 import dev.faultline.harness.operation.Completion.Outcome;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
@@ -36,7 +36,7 @@ class OverdueRequestsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    private final OverdueRequests overdue = new OverdueRequests();
+    private final TimedOutConnectionHolder overdue = new TimedOutConnectionHolder();
 
     OverdueRequestsTest() throws IOException {}
 
@@ -56,7 +56,7 @@ class OverdueRequestsTest {
         new Thread(served).start();
         TakesOperations clients =
                 (TakesOperations) ClientKinds.of("http://{host}:80").offered();
-        try (HttpProcess client = (HttpProcess) clients.client(
+        try (OperationExecutor client = (OperationExecutor) clients.client(
                 Loopback.node("n1", listener.getLocalPort()),
                 Options.resolve(List.of(), Map.of()),
                 timeout,
@@ -84,7 +84,7 @@ class OverdueRequestsTest {
     }
 
     private void fill(String server) {
-        for (int i = 0; i < OverdueRequests.PER_SERVER_MAX; i++) {
+        for (int i = 0; i < TimedOutConnectionHolder.PER_SERVER_MAX; i++) {
             CountDownLatch closed = new CountDownLatch(1);
             overdue.add(
                     server,

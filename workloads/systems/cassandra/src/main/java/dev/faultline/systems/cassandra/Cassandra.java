@@ -57,16 +57,16 @@ public final class Cassandra
                 Level.OPTION,
                 Schema.READ_REPAIR,
                 TimestampSource.OPTION,
-                Ring.COMMIT_LOG_SYNC,
-                Ring.PAXOS,
-                Repair.OPTION,
-                Jars.OPTION);
+                RingConfiguration.COMMIT_LOG_SYNC,
+                RingConfiguration.PAXOS,
+                FullReadRepair.OPTION,
+                ServerJars.OPTION);
     }
 
     /** Rejects the workload option {@code cas} at levels without compare-and-set, and {@code resend} at every level. */
     @Override
     public void requireConsistent(Options options) {
-        Jars.requireName(options);
+        ServerJars.requireName(options);
         if (Level.of(options) != Level.SERIAL && Objects.equals(options.all().get("cas"), "yes")) {
             throw new IllegalArgumentException("cas: must be no with level=" + options.get(Level.OPTION.name())
                     + ", because only level=serial has compare-and-set");
@@ -74,7 +74,7 @@ public final class Cassandra
         if (Objects.equals(options.all().get("resend"), "yes")) {
             throw new IllegalArgumentException("resend: must be no, because Cassandra would count a retried add twice");
         }
-        if (Repair.isEnabled(options) && !Schema.repairsOnRead(options)) {
+        if (FullReadRepair.isEnabled(options) && !Schema.repairsOnRead(options)) {
             throw new IllegalArgumentException(
                     "repair: must be no with read-repair=none, because the repair relies on read repair");
         }
@@ -82,7 +82,7 @@ public final class Cassandra
 
     @Override
     public Ports ports() {
-        return Ports.client(Ring.CLIENT_PORT).peer(Ring.PEER_PORT);
+        return Ports.client(RingConfiguration.CLIENT_PORT).peer(RingConfiguration.PEER_PORT);
     }
 
     /**
@@ -106,22 +106,26 @@ public final class Cassandra
 
     @Override
     public String version(Node node) {
-        return Jars.version(node);
+        return ServerJars.version(node);
     }
 
     @Override
     public void start(Node node, Cluster cluster, Options options, boolean fresh) {
         if (fresh) {
             repairs = false;
-            Jars.bring(node, options);
-            Ring ring = Ring.of(cluster.nodes(), options);
-            node.shell().upload(ring.configuration(node).getBytes(UTF_8), Ring.FOLDER + "/cassandra.yaml", 0644);
+            ServerJars.bring(node, options);
+            RingConfiguration ring = RingConfiguration.of(cluster.nodes(), options);
+            node.shell()
+                    .upload(
+                            ring.configuration(node).getBytes(UTF_8),
+                            RingConfiguration.FOLDER + "/cassandra.yaml",
+                            0644);
         }
         List<String> command = new ArrayList<>(List.of("java", "@" + PROGRAM + "/java.options"));
-        command.addAll(Jars.javaOptions(options));
+        command.addAll(ServerJars.javaOptions(options));
         command.addAll(List.of(
-                "-Dcassandra.config=file://" + Ring.FOLDER + "/cassandra.yaml",
-                "-Dcassandra.storagedir=" + Ring.DATA,
+                "-Dcassandra.config=file://" + RingConfiguration.FOLDER + "/cassandra.yaml",
+                "-Dcassandra.storagedir=" + RingConfiguration.DATA,
                 // Else it stops writing its log as soon as it has started.
                 "-Dcassandra-foreground=yes",
                 "org.apache.cassandra.service.CassandraDaemon"));
@@ -153,7 +157,7 @@ public final class Cassandra
         try (CassandraSession session = session(cluster.nodes().get(0), SCHEMA_TIMEOUT)) {
             session.define(Schema.statements(cluster.nodes().size(), options));
         }
-        repairs = Repair.isEnabled(options);
+        repairs = FullReadRepair.isEnabled(options);
     }
 
     @Override
@@ -177,12 +181,12 @@ public final class Cassandra
         return AllAtOnce.map(nodes, node -> new HealthCheck(node, nodes.size()).problem(timeout)).stream()
                 .flatMap(Optional::stream)
                 .findFirst()
-                .or(() -> repairs ? Repair.through(nodes.get(0)) : Optional.empty());
+                .or(() -> repairs ? FullReadRepair.through(nodes.get(0)) : Optional.empty());
     }
 
     @Override
     public String dataDirectory() {
-        return Ring.DATA;
+        return RingConfiguration.DATA;
     }
 
     @Override
@@ -195,8 +199,8 @@ public final class Cassandra
         Level level = Level.of(options);
         CassandraSession session = session(node, timeout);
         return level == Level.SERIAL
-                ? new SerialRegisters(session)
-                : new PlainRegisters(session, level.plain(), TimestampSource.of(options));
+                ? new LwtRegisters(session)
+                : new LastWriteWinsRegisters(session, level.plain(), TimestampSource.of(options));
     }
 
     @Override
@@ -222,6 +226,6 @@ public final class Cassandra
     }
 
     private static CassandraSession session(Node node, Duration timeout) {
-        return new CassandraSession(node.fromHere(Ring.CLIENT_PORT), timeout);
+        return new CassandraSession(node.fromHere(RingConfiguration.CLIENT_PORT), timeout);
     }
 }

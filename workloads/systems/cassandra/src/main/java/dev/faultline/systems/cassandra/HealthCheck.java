@@ -18,7 +18,7 @@ record HealthCheck(Node node, int nodes) {
             SimpleStatement.newInstance("SELECT status_with_port FROM system_views.gossip_info");
 
     /** Counts hint files, because Cassandra's table pending_hints omits hints that are still being written. */
-    private static final String HINTS = "cd " + Ring.DATA + "/hints && find . -name '*.hints' | wc -l";
+    private static final String HINTS = "cd " + RingConfiguration.DATA + "/hints && find . -name '*.hints' | wc -l";
 
     private static final ConsistencyLevel OWN_VIEW = DefaultConsistencyLevel.ONE;
 
@@ -28,7 +28,7 @@ record HealthCheck(Node node, int nodes) {
         if (!ReadinessProbe.isAnswered(node, timeout)) {
             return Optional.of(node + " does not accept client connections");
         }
-        try (CassandraSession session = new CassandraSession(node.fromHere(Ring.CLIENT_PORT), timeout)) {
+        try (CassandraSession session = new CassandraSession(node.fromHere(RingConfiguration.CLIENT_PORT), timeout)) {
             long normal = session.execute(StatementKind.READ, OWN_VIEW, GOSSIP).stream()
                     .map(row -> String.valueOf(row.getString(0)))
                     .filter(status -> status.startsWith("NORMAL"))
@@ -50,7 +50,8 @@ record HealthCheck(Node node, int nodes) {
     /** A node refuses this read immediately while it considers another node down. */
     private static void readFromAll(CassandraSession session) throws Exception {
         try {
-            session.execute(StatementKind.READ, DefaultConsistencyLevel.ALL, PlainRegisters.reading("recovered"));
+            session.execute(
+                    StatementKind.READ, DefaultConsistencyLevel.ALL, LastWriteWinsRegisters.reading("recovered"));
         } catch (DefiniteFailure e) {
             // The tables may not exist yet, because they are created after the nodes have found each other.
             if (!(e.getCause() instanceof InvalidQueryException)) {

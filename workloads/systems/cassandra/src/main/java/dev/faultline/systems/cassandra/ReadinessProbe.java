@@ -18,7 +18,7 @@ final class ReadinessProbe {
     static boolean isAnswered(Node node, Duration timeout) {
         try (Socket socket = new Socket()) {
             int millis = (int) timeout.toMillis();
-            socket.connect(node.fromHere(Ring.CLIENT_PORT), millis);
+            socket.connect(node.fromHere(RingConfiguration.CLIENT_PORT), millis);
             socket.setSoTimeout(millis);
             socket.getOutputStream().write(REQUEST);
             byte[] header = socket.getInputStream().readNBytes(REQUEST.length);

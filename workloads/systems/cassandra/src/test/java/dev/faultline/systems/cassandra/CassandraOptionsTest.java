@@ -50,11 +50,11 @@ class CassandraOptionsTest {
         look(new Register(), Map.of("image", "cassandra:5.0.2"));
         assertThatThrownBy(() -> look(new Register(), Map.of("image", "--all")))
                 .hasMessageContaining("is not a valid image name");
-        Jars.requireRunnable("a", Stream.of("cassandra-driver-core-3.11.5.jar", "apache-cassandra-5.0.2.jar"));
-        Jars.requireRunnable("a", Stream.of("cassandra-all-5.0.9.jar"));
-        assertThatThrownBy(() -> Jars.requireRunnable("a", Stream.of("apache-cassandra-4.1.7.jar")))
+        ServerJars.requireRunnable("a", Stream.of("cassandra-driver-core-3.11.5.jar", "apache-cassandra-5.0.2.jar"));
+        ServerJars.requireRunnable("a", Stream.of("cassandra-all-5.0.9.jar"));
+        assertThatThrownBy(() -> ServerJars.requireRunnable("a", Stream.of("apache-cassandra-4.1.7.jar")))
                 .hasMessageStartingWith("image a has Cassandra 4.1.7;");
-        assertThatThrownBy(() -> Jars.requireRunnable("a", Stream.of("guava-32.jar")))
+        assertThatThrownBy(() -> ServerJars.requireRunnable("a", Stream.of("guava-32.jar")))
                 .hasMessageStartingWith("image a has no Cassandra");
     }
 

@@ -15,13 +15,13 @@ class RingTest {
     private static final Node FIRST = new Node("n1", "10.0.0.11", new NoShell());
     private static final Node SECOND = new Node("n2", "10.0.0.12", new NoShell());
 
-    private static Map<?, ?> read(Ring ring, Node node) {
+    private static Map<?, ?> read(RingConfiguration ring, Node node) {
         return (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(ring.configuration(node));
     }
 
     @Test
     void nodes_share_the_ring_evenly_and_know_each_other_from_the_start() {
-        Ring ring = new Ring(List.of(FIRST, SECOND), "batch", "v2");
+        RingConfiguration ring = new RingConfiguration(List.of(FIRST, SECOND), "batch", "v2");
         Map<?, ?> first = read(ring, FIRST);
         Map<?, ?> second = read(ring, SECOND);
         assertThat(first.get("initial_token")).isEqualTo("-9223372036854775808");
@@ -33,15 +33,17 @@ class RingTest {
 
     @Test
     void a_period_is_said_where_writes_are_synced_periodically_and_only_there() {
-        assertThat(read(new Ring(List.of(FIRST), "batch", "v2"), FIRST).get("commitlog_sync_period"))
+        assertThat(read(new RingConfiguration(List.of(FIRST), "batch", "v2"), FIRST)
+                        .get("commitlog_sync_period"))
                 .isNull();
-        assertThat(read(new Ring(List.of(FIRST), "periodic", "v2"), FIRST).get("commitlog_sync_period"))
+        assertThat(read(new RingConfiguration(List.of(FIRST), "periodic", "v2"), FIRST)
+                        .get("commitlog_sync_period"))
                 .isEqualTo("10s");
     }
 
     @Test
     void a_node_outside_has_no_place() {
-        assertThatThrownBy(() -> new Ring(List.of(FIRST), "batch", "v1").configuration(SECOND))
+        assertThatThrownBy(() -> new RingConfiguration(List.of(FIRST), "batch", "v1").configuration(SECOND))
                 .hasMessageContaining("n2");
     }
 }

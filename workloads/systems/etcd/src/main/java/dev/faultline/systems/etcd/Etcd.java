@@ -36,7 +36,7 @@ import dev.faultline.harness.system.Upgradable;
 import dev.faultline.harness.tls.internal.HasCertificates;
 import dev.faultline.harness.tls.internal.NodeCertificates;
 import dev.faultline.systems.etcd.internal.EtcdActions;
-import dev.faultline.systems.internal.Releases;
+import dev.faultline.systems.internal.ProductVersionOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -83,7 +83,8 @@ public final class Etcd
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
-    private static final Releases RELEASES = new Releases("etcd", "3.5.0", List.of("debian"), Map.of("3.6", "3.6.17"));
+    private static final ProductVersionOption RELEASES =
+            new ProductVersionOption("etcd", "3.5.0", List.of("debian"), Map.of("3.6", "3.6.17"));
     private static final Option VERSION = RELEASES.option("debian: 3.4, from Debian's package; 3.6: built from source");
     private static final Option PRE_VOTE = Option.oneOf(
             "pre-vote",
@@ -95,7 +96,7 @@ public final class Etcd
     private final EtcdTls tls = new EtcdTls();
     private final EtcdStatus status = new EtcdStatus(tls::endpoint);
     private final EtcdMembers members = new EtcdMembers(tls);
-    private final EtcdVersions versions = new EtcdVersions(status);
+    private final EtcdUpgradeRules versions = new EtcdUpgradeRules(status);
     private final NodeProgram program = new NodeProgram("etcd");
     private final EtcdClients clients = new EtcdClients(node -> node.endpoint(CLIENT_PORT), tls::login);
 
@@ -264,7 +265,7 @@ public final class Etcd
 
     @Override
     public Optional<String> hindrance(Node node, String image) {
-        return versions.told(node).flatMap(now -> EtcdVersions.hindrance(now, program.version(node, image)));
+        return versions.told(node).flatMap(now -> EtcdUpgradeRules.hindrance(now, program.version(node, image)));
     }
 
     @Override
@@ -303,7 +304,7 @@ public final class Etcd
                 .filter(node -> status.readsLinearizably(node, READ_TIMEOUT))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no member answers a linearizable read"));
-        return EtcdSnapshot.take(
+        return EtcdSnapshotBackup.take(
                 source, tls.etcdctlFlags(source), node -> memberFlags(node, initialMembers(node, cluster)));
     }
 

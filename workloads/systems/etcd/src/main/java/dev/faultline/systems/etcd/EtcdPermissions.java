@@ -3,7 +3,7 @@ package dev.faultline.systems.etcd;
 import com.google.protobuf.ByteString;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Permissions;
-import dev.faultline.harness.time.internal.Passwords;
+import dev.faultline.harness.time.internal.PasswordGenerator;
 import dev.faultline.systems.etcd.internal.EtcdEndpoint;
 import dev.faultline.systems.etcd.internal.EtcdGateway;
 import io.etcd.jetcd.api.AuthEnableRequest;
@@ -36,7 +36,7 @@ final class EtcdPermissions implements Permissions {
     static final String ROOT = "root";
 
     private static final String USER = "faultline-access";
-    private static final String PASSWORD = Passwords.fresh();
+    private static final String PASSWORD = PasswordGenerator.fresh();
 
     private final ManagedChannel channel;
     private final String rootPassword;

@@ -7,7 +7,7 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.harness.time.internal.Passwords;
+import dev.faultline.harness.time.internal.PasswordGenerator;
 import dev.faultline.harness.tls.ClientTls;
 import dev.faultline.harness.tls.internal.CertificateAuthority;
 import dev.faultline.harness.tls.internal.IssuedCertificate;
@@ -108,7 +108,7 @@ final class EtcdTls implements NodeCertificates {
     /** From now on Faultline reaches this member as root, because a workload turns authentication on. */
     synchronized void logInAsRoot(Node node) {
         if (rootPassword == null) {
-            rootPassword = Passwords.fresh();
+            rootPassword = PasswordGenerator.fresh();
         }
         rootPasswords.put(node, rootPassword);
     }

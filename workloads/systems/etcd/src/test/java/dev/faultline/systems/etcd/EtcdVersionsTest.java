@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.faultline.systems.etcd.EtcdVersions.Told;
+import dev.faultline.systems.etcd.EtcdUpgradeRules.Told;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,13 +39,13 @@ class EtcdVersionsTest {
     })
     void only_changes_that_etcd_allows_are_begun(String now, String next, String hindrance) {
         String program = next.isEmpty() ? "usage" : "etcd Version: " + next + "\nGit SHA: 1\n";
-        assertThat(EtcdVersions.hindrance(now, program).orElse("")).contains(hindrance);
-        assertThat(EtcdVersions.hindrance(now, program)).matches(why -> why.isEmpty() == hindrance.isEmpty());
+        assertThat(EtcdUpgradeRules.hindrance(now, program).orElse("")).contains(hindrance);
+        assertThat(EtcdUpgradeRules.hindrance(now, program)).matches(why -> why.isEmpty() == hindrance.isEmpty());
     }
 
     @ParameterizedTest
     @CsvSource({"3.4.23,4", "3.10.1,10", "3.6.0-rc.1,6", "not_decided,-1", "'',-1"})
     void the_minor_version_is_what_decides(String version, int minor) {
-        assertThat(EtcdVersions.minor(version)).isEqualTo(minor);
+        assertThat(EtcdUpgradeRules.minor(version)).isEqualTo(minor);
     }
 }

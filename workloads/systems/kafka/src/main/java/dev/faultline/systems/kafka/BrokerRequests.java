@@ -51,7 +51,8 @@ import org.apache.kafka.common.requests.RequestHeader;
  * Sends requests to one specific node, each on a new connection. Kafka's clients cannot do that, because they choose
  * the broker themselves.
  */
-record BrokerRequests(InetSocketAddress address, BrokerLogin login, Duration patience) implements TopicHealth.Brokers {
+record BrokerRequests(InetSocketAddress address, BrokerLogin login, Duration patience)
+        implements TopicRecoveryCheck.Brokers {
     /** The first two bytes of a TLS alert, which would otherwise be read as the length of a huge answer. */
     private static final int TLS_ALERT = 0x1503;
 

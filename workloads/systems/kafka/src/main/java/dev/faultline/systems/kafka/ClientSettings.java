@@ -1,6 +1,6 @@
 package dev.faultline.systems.kafka;
 
-import dev.faultline.harness.internal.LibraryVersionCheck;
+import dev.faultline.harness.internal.LibraryDowngradeCheck;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import java.net.InetSocketAddress;
@@ -135,7 +135,7 @@ record ClientSettings(
     }
 
     static void requireDriver() {
-        LibraryVersionCheck.require(
+        LibraryDowngradeCheck.require(
                 ClientSettings.class,
                 "org.apache.kafka.clients.consumer.CloseOptions",
                 "Faultline's Kafka client needs kafka-clients 4.1");

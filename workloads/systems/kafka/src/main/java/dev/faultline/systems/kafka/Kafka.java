@@ -18,7 +18,7 @@ import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.systems.internal.Releases;
+import dev.faultline.systems.internal.ProductVersionOption;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class Kafka
     /** Sixteen bytes in Base64: "faultline kafka!". */
     private static final String CLUSTER_ID = "ZmF1bHRsaW5lIGthZmthIQ";
 
-    private static final Releases RELEASES = new Releases("kafka", "3.4.0", "4.3");
+    private static final ProductVersionOption RELEASES = new ProductVersionOption("kafka", "3.4.0", "4.3");
     private static final Option TRANSACTIONS = Option.oneOf(
             "transaction-version",
             "the transaction protocol; newest: 2 from Kafka 4.0 on, which fences late requests of a finished"
@@ -225,7 +225,7 @@ public final class Kafka
                 return Optional.of(node + " knows " + known.brokers().size() + " of " + nodes + " brokers");
             }
             for (var topic : known.topicMetadata()) {
-                Optional<String> lack = TopicHealth.amiss(topic.partitionMetadata(), nodes, requests);
+                Optional<String> lack = TopicRecoveryCheck.amiss(topic.partitionMetadata(), nodes, requests);
                 if (lack.isPresent()) {
                     return Optional.of(node + " says that " + lack.get());
                 }

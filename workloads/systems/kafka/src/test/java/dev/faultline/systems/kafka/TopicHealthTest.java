@@ -17,7 +17,7 @@ class TopicHealthTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
 
     /** Without ends a broker does not answer. */
-    private record Told(int least, Set<Long> ends) implements TopicHealth.Brokers {
+    private record Told(int least, Set<Long> ends) implements TopicRecoveryCheck.Brokers {
         @Override
         public Map<TopicPartition, Set<Long>> endsOnReplicas(String topic) throws IOException {
             if (ends.isEmpty()) {
@@ -39,7 +39,7 @@ class TopicHealthTest {
     private static Optional<String> amiss(List<Integer> inSync, Told told) {
         PartitionMetadata partition = new PartitionMetadata(
                 Errors.NONE, PARTITION, inSync.stream().findFirst(), Optional.of(1), ALL, inSync, List.of());
-        return TopicHealth.amiss(List.of(partition), ALL.size(), told);
+        return TopicRecoveryCheck.amiss(List.of(partition), ALL.size(), told);
     }
 
     @Test

@@ -27,13 +27,13 @@ final class MemberConnection implements AutoCloseable {
     static final String DATABASE = "faultline";
     static final String ADMIN = "admin";
 
-    final Concerns concerns;
+    final ReadWriteConcerns concerns;
     private final Duration timeout;
     private final MongoClient driver;
     private final ClientSession session;
 
     /** @param server has the address, the credentials and the TLS settings */
-    MemberConnection(MongoClientSettings.Builder server, Concerns concerns, Duration timeout) {
+    MemberConnection(MongoClientSettings.Builder server, ReadWriteConcerns concerns, Duration timeout) {
         this.concerns = concerns;
         this.timeout = timeout;
         long millis = timeout.toMillis();

@@ -36,7 +36,7 @@ public final class MongoClients implements Registers.Offered, Sets.Offered, Tran
 
     /** The options of these clients. */
     public static List<Option> options() {
-        return Concerns.OPTIONS;
+        return ReadWriteConcerns.OPTIONS;
     }
 
     /**
@@ -45,7 +45,7 @@ public final class MongoClients implements Registers.Offered, Sets.Offered, Tran
      */
     @Override
     public ReadGuarantee readGuarantee(Options options) {
-        return Concerns.areStrongest(options) ? ReadGuarantee.UNKNOWN : ReadGuarantee.MAY_BE_STALE;
+        return ReadWriteConcerns.areStrongest(options) ? ReadGuarantee.UNKNOWN : ReadGuarantee.MAY_BE_STALE;
     }
 
     @Override
@@ -71,7 +71,7 @@ public final class MongoClients implements Registers.Offered, Sets.Offered, Tran
     }
 
     private MemberConnection connect(Node node, Options options, Duration timeout) {
-        return new MemberConnection(settings(node), Concerns.of(options, timeout), timeout);
+        return new MemberConnection(settings(node), ReadWriteConcerns.of(options, timeout), timeout);
     }
 
     private MongoClientSettings.Builder settings(Node node) {

@@ -41,7 +41,7 @@ abstract class MongoSystem
     }
 
     static boolean answers(Node node, int port) {
-        return new Admin(node, port, PROBE_TIMEOUT).hello().isPresent();
+        return new AdminCommands(node, port, PROBE_TIMEOUT).hello().isPresent();
     }
 
     @Override

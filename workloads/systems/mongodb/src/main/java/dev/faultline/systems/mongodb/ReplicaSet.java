@@ -61,7 +61,7 @@ record ReplicaSet(String name, int port, String role, int firstPrimary) {
      * @return whether no step was left
      */
     boolean form(Cluster cluster) throws DefiniteFailure, IOException {
-        Admin first = new Admin(cluster.nodes().get(firstPrimary), port, MongoSystem.SET_UP_TIMEOUT);
+        AdminCommands first = new AdminCommands(cluster.nodes().get(firstPrimary), port, MongoSystem.SET_UP_TIMEOUT);
         if (!isInitiated(first)) {
             List<Document> members = new ArrayList<>();
             cluster.nodes()
@@ -79,7 +79,7 @@ record ReplicaSet(String name, int port, String role, int firstPrimary) {
     }
 
     /** The reply to {@code hello} cannot show this, because a restarted member answers before it has loaded its configuration. */
-    private static boolean isInitiated(Admin member) throws DefiniteFailure, IOException {
+    private static boolean isInitiated(AdminCommands member) throws DefiniteFailure, IOException {
         return !member.find("local", MemberConnection.find("system.replset", new Document()))
                 .isEmpty();
     }
@@ -87,7 +87,7 @@ record ReplicaSet(String name, int port, String role, int firstPrimary) {
     /** Whether the node's member answers, and has never been part of a set. */
     boolean awaitsInitiation(Node node) {
         try {
-            return !isInitiated(new Admin(node, port, MongoSystem.PROBE_TIMEOUT));
+            return !isInitiated(new AdminCommands(node, port, MongoSystem.PROBE_TIMEOUT));
         } catch (DefiniteFailure | IOException e) {
             return false;
         }
@@ -100,7 +100,8 @@ record ReplicaSet(String name, int port, String role, int firstPrimary) {
     /** Each node's reply to {@code hello}, or an empty document. */
     private List<Document> hellos(Cluster cluster, Duration timeout) {
         return cluster.map(
-                cluster.nodes(), node -> new Admin(node, port, timeout).hello().orElseGet(Document::new));
+                cluster.nodes(),
+                node -> new AdminCommands(node, port, timeout).hello().orElseGet(Document::new));
     }
 
     /** The member that was elected last, among those that call themselves primary. */

@@ -62,20 +62,20 @@ public final class ShardedMongoDb extends MongoSystem implements KillsAllProcess
         if (!DATA.form(cluster) || !configured) {
             throw new IOException("the shards are still forming");
         }
-        Admin router = new Admin(cluster.nodes().get(0), PORT, SET_UP_TIMEOUT);
+        AdminCommands router = new AdminCommands(cluster.nodes().get(0), PORT, SET_UP_TIMEOUT);
         router.run(new Document("transitionFromDedicatedConfigServer", 1));
         router.run(new Document("addShard", DATA.address(cluster)));
         chunks(router).create();
     }
 
-    private static Chunks chunks(Admin router) {
-        return new Chunks(router, CONFIG.name(), DATA.name());
+    private static ChunkMover chunks(AdminCommands router) {
+        return new ChunkMover(router, CONFIG.name(), DATA.name());
     }
 
     @Override
     public List<Action> actions() {
         Action.Step move = (node, cluster, timeout) -> {
-            Admin router = new Admin(node, PORT, timeout);
+            AdminCommands router = new AdminCommands(node, PORT, timeout);
             String moved = chunks(router).move();
             List<String> count = List.of("transactions", "commitTypes", "twoPhaseCommit", "successful");
             return moved + "; two-phase commits through this router so far: "

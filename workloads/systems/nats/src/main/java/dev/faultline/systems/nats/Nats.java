@@ -22,7 +22,7 @@ import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.SystemUnderTest.Process;
-import dev.faultline.systems.internal.Releases;
+import dev.faultline.systems.internal.ProductVersionOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,8 @@ public final class Nats
     private static final String PROGRAM = "/usr/local/bin/nats-server";
     private static final String VERSION = "version";
     private static final String OF_DEBIAN = "2.9";
-    private static final Releases RELEASES = new Releases("nats", "2.10.0", List.of("2.15", OF_DEBIAN), Map.of());
+    private static final ProductVersionOption RELEASES =
+            new ProductVersionOption("nats", "2.10.0", List.of("2.15", OF_DEBIAN), Map.of());
     private static final String SYNC = "sync-interval";
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
     private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(10);
@@ -212,7 +213,7 @@ public final class Nats
 
     @Override
     public List<Action> actions() {
-        return List.of(StepDown.action(node -> node.fromHere(CLIENT_PORT), Login.NONE));
+        return List.of(StepDownAction.action(node -> node.fromHere(CLIENT_PORT), Login.NONE));
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class NatsClients implements Registers.Offered, Sets.Offered, Broke
 
     /** The maintenance actions that need only the clients' address. */
     public List<Action> actions() {
-        return List.of(StepDown.action(server, login));
+        return List.of(StepDownAction.action(server, login));
     }
 
     /** A leader that was replaced keeps answering for a while, and only newer servers can confirm a read. */

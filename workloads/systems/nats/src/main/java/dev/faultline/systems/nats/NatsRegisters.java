@@ -5,7 +5,7 @@ import dev.faultline.harness.client.VersionedRegisters;
 import dev.faultline.harness.net.Held;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
-import dev.faultline.systems.internal.Releases;
+import dev.faultline.systems.internal.ProductVersionOption;
 import io.nats.client.JetStream;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
@@ -50,7 +50,7 @@ final class NatsRegisters implements VersionedRegisters {
     NatsRegisters(NatsConnection connection, Options options) throws IOException {
         this.connection = connection;
         ServerInfo server = connection.driver.getServerInfo();
-        this.comparesOtherKeys = !Releases.isBefore(server.getVersion(), COMPARES_OTHER_KEYS_FROM);
+        this.comparesOtherKeys = !ProductVersionOption.isBefore(server.getVersion(), COMPARES_OTHER_KEYS_FROM);
         this.barrier = "barrier-" + server.getServerName() + "-" + server.getClientId();
         this.confirms = options.get(READS.name()).equals("quorum");
         try {

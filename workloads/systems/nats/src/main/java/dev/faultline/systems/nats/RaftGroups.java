@@ -3,7 +3,7 @@ package dev.faultline.systems.nats;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.internal.AdminRequest;
+import dev.faultline.harness.internal.AdminHttpRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ record RaftGroups(List<Node> nodes, List<Group> told) {
 
     private static JsonNode query(Node node, Duration timeout) throws IOException {
         String url = "http://" + node.endpoint(Nats.MONITOR_PORT) + "/jsz?consumers=true";
-        JsonNode reply = new AdminRequest(url, timeout).json();
+        JsonNode reply = new AdminHttpRequest(url, timeout).json();
         if (!reply.isObject()) {
             throw new IOException("no JSON from " + node);
         }

@@ -4,7 +4,7 @@ import dev.faultline.harness.client.Registers;
 import org.jspecify.annotations.Nullable;
 
 /** Registers as keys of a cluster, where only primaries answer. */
-record ClusterRegisters(Router router) implements Registers {
+record ClusterRegisters(SlotRouter router) implements Registers {
     @Override
     public @Nullable Long read(String key) throws Exception {
         String tag = tag(key);
@@ -29,7 +29,7 @@ record ClusterRegisters(Router router) implements Registers {
 
     /** Key 0, the only one of a short run, lies in the first shard: that is the one whose primary counts as the leader. */
     static String tag(String key) {
-        return Slots.tag((long) key.hashCode() - "0".hashCode());
+        return UsedHashSlots.tag((long) key.hashCode() - "0".hashCode());
     }
 
     @Override

@@ -46,10 +46,10 @@ public class Redis
     private static final String SENTINEL_LOG = "/var/log/faultline/sentinel.log";
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
-    private final RedisBinaries programs;
+    private final RedisFlavor programs;
     private final RedisStatus status = new RedisStatus();
     private final RedisClients clients =
-            new RedisClients(node -> RedisServer.at(URI.create("redis://" + node.endpoint(PORT))), 0);
+            new RedisClients(node -> RedisEndpoint.at(URI.create("redis://" + node.endpoint(PORT))), 0);
 
     public Redis() {
         this("redis");
@@ -57,7 +57,7 @@ public class Redis
 
     /** @param fork the name of a fork of Redis, which is the name of its image and the prefix of its programs' names */
     protected Redis(String fork) {
-        this.programs = new RedisBinaries(fork);
+        this.programs = new RedisFlavor(fork);
     }
 
     @Override
@@ -121,15 +121,15 @@ public class Redis
      */
     @Override
     public void start(Node node, Cluster cluster, Options options, boolean fresh) {
-        RedisFiles files = RedisFiles.of(node, cluster, options);
+        RedisConfigFiles files = RedisConfigFiles.of(node, cluster, options);
         if (fresh) {
             files.write();
         }
-        node.shell().daemon(programs.log(), List.of(programs.server(), RedisFiles.SERVER));
+        node.shell().daemon(programs.log(), List.of(programs.server(), RedisConfigFiles.SERVER));
         if (fresh) {
             node.shell().daemon(SENTINEL_LOG, List.of("sh", "-c", files.sentinelOnceReplicated(programs)));
         } else if (Processes.named(node, programs.sentinel()).isEmpty()) {
-            node.shell().daemon(SENTINEL_LOG, List.of(programs.sentinel(), RedisFiles.SENTINEL));
+            node.shell().daemon(SENTINEL_LOG, List.of(programs.sentinel(), RedisConfigFiles.SENTINEL));
         }
     }
 

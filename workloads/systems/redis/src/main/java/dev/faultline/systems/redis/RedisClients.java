@@ -29,7 +29,7 @@ public final class RedisClients implements Registers.Offered, Sets.Offered, Tran
 
     static final Option ISOLATION = KeyValueTransactions.option(Isolation.SERIALIZABLE, Isolation.READ_COMMITTED);
 
-    private final Function<Node, RedisServer> server;
+    private final Function<Node, RedisEndpoint> server;
     private final int replicasMin;
 
     /**
@@ -42,14 +42,14 @@ public final class RedisClients implements Registers.Offered, Sets.Offered, Tran
 
     /** @param tls if present, clients use TLS */
     public RedisClients(Function<Node, URI> server, Optional<ClientTls> tls) {
-        this(node -> RedisServer.at(server.apply(node), tls.map(settings -> settings.sockets(node))), 1);
+        this(node -> RedisEndpoint.at(server.apply(node), tls.map(settings -> settings.sockets(node))), 1);
     }
 
     /**
      * @param replicasMin the fewest replicas that {@code durability=wait} waits for; 0 if the server's own setting is
      *     known to be right
      */
-    RedisClients(Function<Node, RedisServer> server, int replicasMin) {
+    RedisClients(Function<Node, RedisEndpoint> server, int replicasMin) {
         this.server = server;
         this.replicasMin = replicasMin;
     }

@@ -41,7 +41,7 @@ public class RedisCluster
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final RedisBinaries programs;
+    private final RedisFlavor programs;
 
     public RedisCluster() {
         this("redis");
@@ -49,7 +49,7 @@ public class RedisCluster
 
     /** @param fork as for {@link Redis#Redis(String)} */
     protected RedisCluster(String fork) {
-        this.programs = new RedisBinaries(fork);
+        this.programs = new RedisFlavor(fork);
     }
 
     @Override
@@ -75,9 +75,9 @@ public class RedisCluster
     @Override
     public List<Option> options() {
         return List.of(
-                ClusterFiles.FAILOVER,
-                ClusterFiles.NODE_TIMEOUT,
-                ClusterFiles.DURABILITY,
+                ClusterConfigFiles.FAILOVER,
+                ClusterConfigFiles.NODE_TIMEOUT,
+                ClusterConfigFiles.DURABILITY,
                 Resharding.OPTION,
                 programs.versionOption());
     }
@@ -90,7 +90,7 @@ public class RedisCluster
 
     @Override
     public NodeRange nodes() {
-        return new NodeRange(3, Slots.USED, 3);
+        return new NodeRange(3, UsedHashSlots.USED, 3);
     }
 
     /** A shard may be on only two nodes. */
@@ -102,8 +102,8 @@ public class RedisCluster
     /** A shard needs both of its servers if writes wait for the replica, and its primary if failover is off. */
     @Override
     public int quorum(int nodes, String workload, Options options) {
-        return ClusterFiles.waits(options)
-                        || options.get(ClusterFiles.FAILOVER.name()).equals("no")
+        return ClusterConfigFiles.waits(options)
+                        || options.get(ClusterConfigFiles.FAILOVER.name()).equals("no")
                 ? nodes
                 : quorum(nodes);
     }
@@ -126,7 +126,7 @@ public class RedisCluster
 
     @Override
     public void start(Node node, Cluster cluster, Options options, boolean fresh) {
-        ClusterFiles files = new ClusterFiles(programs, node, cluster.nodes(), options);
+        ClusterConfigFiles files = new ClusterConfigFiles(programs, node, cluster.nodes(), options);
         if (fresh) {
             files.write();
             node.shell().daemon(programs.log(), List.of("sh", "-c", files.join()));
@@ -211,7 +211,7 @@ public class RedisCluster
 
     @Override
     public List<String> logs() {
-        return List.of(programs.log(), ClusterFiles.STANDBY_LOG);
+        return List.of(programs.log(), ClusterConfigFiles.STANDBY_LOG);
     }
 
     @Override
@@ -236,7 +236,7 @@ public class RedisCluster
         return Optional.of(Duration.ofSeconds(5));
     }
 
-    private static Router router(Node node, Options options, Duration timeout) throws DefiniteFailure {
-        return new Router(node.endpoint(Redis.PORT), ClusterFiles.waits(options), timeout);
+    private static SlotRouter router(Node node, Options options, Duration timeout) throws DefiniteFailure {
+        return new SlotRouter(node.endpoint(Redis.PORT), ClusterConfigFiles.waits(options), timeout);
     }
 }

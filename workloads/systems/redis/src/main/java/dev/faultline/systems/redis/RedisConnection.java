@@ -63,18 +63,18 @@ final class RedisConnection implements KeyValueTransactions.Connection {
      *     that setting defaults to 0
      */
     RedisConnection(URI server, boolean onlyPrimaryReads, boolean durable, Duration timeout) throws DefiniteFailure {
-        this(RedisServer.at(server), onlyPrimaryReads, durable, 1, timeout);
+        this(RedisEndpoint.at(server), onlyPrimaryReads, durable, 1, timeout);
     }
 
     /** Connects for commands that neither depend on the server's role nor wait for replicas. */
-    RedisConnection(RedisServer server, Duration timeout) throws DefiniteFailure {
+    RedisConnection(RedisEndpoint server, Duration timeout) throws DefiniteFailure {
         this(server, false, false, 0, timeout);
     }
 
     /**
      * @param replicasMin the fewest replicas that a durable write waits for, whatever the server's setting is
      */
-    RedisConnection(RedisServer server, boolean onlyPrimaryReads, boolean durable, int replicasMin, Duration timeout)
+    RedisConnection(RedisEndpoint server, boolean onlyPrimaryReads, boolean durable, int replicasMin, Duration timeout)
             throws DefiniteFailure {
         this.jedis = server.open(timeout);
         this.onlyPrimaryReads = onlyPrimaryReads;

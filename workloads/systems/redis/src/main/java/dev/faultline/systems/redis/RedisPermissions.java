@@ -2,7 +2,7 @@ package dev.faultline.systems.redis;
 
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Permissions;
-import dev.faultline.harness.time.internal.Passwords;
+import dev.faultline.harness.time.internal.PasswordGenerator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -17,10 +17,10 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * remove a single key pattern from a user, so each key has its own user of the same name.
  */
 final class RedisPermissions implements Permissions {
-    private static final String PASSWORD = Passwords.fresh();
+    private static final String PASSWORD = PasswordGenerator.fresh();
     private static final int USERS_MAX = 8;
 
-    private final RedisServer server;
+    private final RedisEndpoint server;
     private final boolean onlyPrimary;
     private final Duration timeout;
     private final RedisConnection administrator;
@@ -29,7 +29,7 @@ final class RedisPermissions implements Permissions {
     private final Map<Long, RedisConnection> users = new LinkedHashMap<>(USERS_MAX, 1, true);
 
     /** @param onlyPrimary whether replicas refuse changes, as if the administrator knew only the primary */
-    RedisPermissions(RedisServer server, boolean onlyPrimary, Duration timeout) throws DefiniteFailure {
+    RedisPermissions(RedisEndpoint server, boolean onlyPrimary, Duration timeout) throws DefiniteFailure {
         this.server = server;
         this.onlyPrimary = onlyPrimary;
         this.timeout = timeout;

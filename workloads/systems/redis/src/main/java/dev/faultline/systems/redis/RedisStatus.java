@@ -69,7 +69,8 @@ final class RedisStatus {
     }
 
     Optional<SentinelView> sentinel(Node node, Duration timeout) {
-        return query(node, Redis.SENTINEL_PORT, timeout, jedis -> view(node, jedis.sentinelMaster(RedisFiles.GROUP)));
+        return query(
+                node, Redis.SENTINEL_PORT, timeout, jedis -> view(node, jedis.sentinelMaster(RedisConfigFiles.GROUP)));
     }
 
     private static SentinelView view(Node node, Map<String, String> reply) {
@@ -87,7 +88,7 @@ final class RedisStatus {
 
     static <T> Optional<T> query(Node node, int port, Duration timeout, Function<Jedis, T> query) {
         try (Jedis jedis =
-                RedisServer.at(URI.create("redis://" + node.endpoint(port))).open(timeout)) {
+                RedisEndpoint.at(URI.create("redis://" + node.endpoint(port))).open(timeout)) {
             return Optional.of(query.apply(jedis));
         } catch (JedisException e) {
             return Optional.empty(); // no response, or an error such as LOADING

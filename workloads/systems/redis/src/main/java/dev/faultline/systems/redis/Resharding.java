@@ -19,17 +19,17 @@ final class Resharding {
             "no",
             "yes");
 
-    private static final String SCRIPT = RedisFiles.FOLDER + "/reshard.sh";
+    private static final String SCRIPT = RedisConfigFiles.FOLDER + "/reshard.sh";
 
     private static final int RECENT_SECONDS = 5;
 
     private Resharding() {}
 
-    static void start(RedisBinaries programs, List<Node> nodes) throws IOException {
+    static void start(RedisFlavor programs, List<Node> nodes) throws IOException {
         Node first = nodes.get(0);
         first.shell().upload(Resources.bytes(Resharding.class, "reshard.sh"), SCRIPT, 0644);
-        String slots = Slots.used().stream().map(String::valueOf).collect(Collectors.joining(" "));
-        List<String> command = new ArrayList<>(List.of("bash", SCRIPT, programs.cli(), RedisFiles.FOLDER, slots));
+        String slots = UsedHashSlots.used().stream().map(String::valueOf).collect(Collectors.joining(" "));
+        List<String> command = new ArrayList<>(List.of("bash", SCRIPT, programs.cli(), RedisConfigFiles.FOLDER, slots));
         Shard.all(nodes)
                 .forEach(shard -> command.add(
                         shard.home().address() + " " + shard.standby().address()));
@@ -55,7 +55,7 @@ final class Resharding {
     private static boolean holds(List<Node> nodes, String condition) {
         return nodes.get(0)
                 .shell()
-                .script("cd " + RedisFiles.FOLDER + " || exit; " + condition)
+                .script("cd " + RedisConfigFiles.FOLDER + " || exit; " + condition)
                 .ok();
     }
 }

@@ -17,11 +17,11 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 /** Against two lone servers on the loopback: when a request goes out again, and what is known of one that did not succeed. */
 @Timeout(60)
 class RouterTest {
-    private static final String ADD = "SADD set/" + Slots.tag(0) + "0 0";
+    private static final String ADD = "SADD set/" + UsedHashSlots.tag(0) + "0 0";
 
     private final LoneRedis first = new LoneRedis();
     private final LoneRedis other = new LoneRedis();
-    private final Router router = new Router(address(first), false, Duration.ofSeconds(5));
+    private final SlotRouter router = new SlotRouter(address(first), false, Duration.ofSeconds(5));
     private final ClusterSets set = new ClusterSets(router);
 
     RouterTest() throws Exception {}
@@ -93,26 +93,27 @@ class RouterTest {
     @Test
     void a_write_that_no_replica_confirms_may_last_or_not() throws Exception {
         first.replicas = 0;
-        try (Sets durable = new ClusterSets(new Router(address(first), true, Duration.ofSeconds(5)))) {
+        try (Sets durable = new ClusterSets(new SlotRouter(address(first), true, Duration.ofSeconds(5)))) {
             assertThatThrownBy(() -> durable.add(0)).isInstanceOf(IOException.class);
         }
     }
 
     @Test
     void the_first_register_lies_in_the_shard_of_the_leader() {
-        assertThat(JedisClusterCRC16.getSlot(ClusterRegisters.tag("0"))).isLessThan(Slots.first(1, Slots.USED));
+        assertThat(JedisClusterCRC16.getSlot(ClusterRegisters.tag("0")))
+                .isLessThan(UsedHashSlots.first(1, UsedHashSlots.USED));
     }
 
     @Test
     void every_shard_of_any_cluster_begins_with_a_slot_that_is_used() {
-        List<Integer> slots = IntStream.range(0, Slots.USED)
-                .mapToObj(i -> JedisClusterCRC16.getSlot("set/" + Slots.tag(i)))
+        List<Integer> slots = IntStream.range(0, UsedHashSlots.USED)
+                .mapToObj(i -> JedisClusterCRC16.getSlot("set/" + UsedHashSlots.tag(i)))
                 .toList();
-        assertThat(slots).isEqualTo(Slots.used());
+        assertThat(slots).isEqualTo(UsedHashSlots.used());
         for (int shards = 3; shards <= new RedisCluster().nodes().most(); shards++) {
             for (int shard = 0; shard < shards; shard++) {
-                int from = Slots.first(shard, shards);
-                int to = Slots.first(shard + 1, shards);
+                int from = UsedHashSlots.first(shard, shards);
+                int to = UsedHashSlots.first(shard + 1, shards);
                 assertThat(slots).anyMatch(slot -> from <= slot && slot < to);
             }
         }

@@ -16,7 +16,7 @@ import java.util.Optional;
 record MasterStatus(Node node, String state, int workers, int drivers) {
     static Optional<MasterStatus> of(Node node, Duration timeout) {
         try {
-            JsonNode json = new JsonPage(node, SparkSettings.STATUS_PORT, "/json/").get(timeout);
+            JsonNode json = new JsonEndpoint(node, SparkSettings.STATUS_PORT, "/json/").get(timeout);
             return Optional.of(new MasterStatus(
                     node,
                     json.path("status").asText(),

@@ -56,7 +56,7 @@ public final class Pipeline implements SystemUnderTest, Killable, Pausable, Wind
     private final Options safeKafka = Options.resolve(kafka.options(), Map.of());
 
     /** Maps a node's address to its cluster's page of sums, because a client is given only one node. */
-    private final Map<String, JsonPage> pages = new ConcurrentHashMap<>();
+    private final Map<String, JsonEndpoint> pages = new ConcurrentHashMap<>();
 
     @Override
     public List<Option> options() {
@@ -105,7 +105,7 @@ public final class Pipeline implements SystemUnderTest, Killable, Pausable, Wind
     @Override
     public void start(Node node, Cluster cluster, Options options, boolean fresh) {
         Node shows = cluster.nodes().get(1);
-        pages.put(node.address(), new JsonPage(shows, PAGE_PORT, "/sums"));
+        pages.put(node.address(), new JsonEndpoint(shows, PAGE_PORT, "/sums"));
         String brokers = SparkSettings.servers(cluster.nodes(), brokerPort());
         Map<String, String> programs = new HashMap<>();
         programs.put(
@@ -124,7 +124,7 @@ public final class Pipeline implements SystemUnderTest, Killable, Pausable, Wind
                     "java @/opt/pipeline/page/java.options dev.faultline.images.pipeline.page.Page " + brokers + " "
                             + PAGE_PORT);
         }
-        Supervisor.start(node, LOG, programs);
+        ProcessSupervisor.start(node, LOG, programs);
     }
 
     private static String job(String brokers, Node redis, Options options) {
@@ -168,7 +168,7 @@ public final class Pipeline implements SystemUnderTest, Killable, Pausable, Wind
     @Override
     public void onceUp(Cluster cluster, Options options) {
         LoggerFactory.getLogger(Pipeline.class)
-                .info("the page is at {}", new JsonPage(cluster.nodes().get(1), PAGE_PORT, "/"));
+                .info("the page is at {}", new JsonEndpoint(cluster.nodes().get(1), PAGE_PORT, "/"));
     }
 
     @Override
@@ -178,12 +178,12 @@ public final class Pipeline implements SystemUnderTest, Killable, Pausable, Wind
 
     @Override
     public Optional<Process> process(Node node) {
-        return Supervisor.process(node);
+        return ProcessSupervisor.process(node);
     }
 
     @Override
     public List<Process> others(Node node, Process first) {
-        return Supervisor.others(node, first);
+        return ProcessSupervisor.others(node, first);
     }
 
     @Override
@@ -197,7 +197,7 @@ public final class Pipeline implements SystemUnderTest, Killable, Pausable, Wind
         return lagging(page(cluster.nodes().get(0)), timeout).or(() -> kafka.recovered(cluster, timeout));
     }
 
-    static Optional<String> lagging(JsonPage page, Duration timeout) {
+    static Optional<String> lagging(JsonEndpoint page, Duration timeout) {
         try {
             Long lag = PipelineClient.shownBy(page, timeout).lagMillis();
             if (lag == null) {
@@ -211,7 +211,7 @@ public final class Pipeline implements SystemUnderTest, Killable, Pausable, Wind
         }
     }
 
-    private JsonPage page(Node node) {
+    private JsonEndpoint page(Node node) {
         return Objects.requireNonNull(pages.get(node.address()), "the pipeline was not started");
     }
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Sends to Kafka and reads from the page. A message is one number, as the job reads it: the second, 9 digits of id and 3 of amount. */
-record PipelineClient(MessageLogs logs, JsonPage page, Duration timeout) implements WindowSums {
+record PipelineClient(MessageLogs logs, JsonEndpoint page, Duration timeout) implements WindowSums {
     private static final long AMOUNTS = 1000;
     private static final long IDS = 1_000_000_000;
 
@@ -34,7 +34,7 @@ record PipelineClient(MessageLogs logs, JsonPage page, Duration timeout) impleme
         return shownBy(page, timeout.dividedBy(2));
     }
 
-    static Sums shownBy(JsonPage page, Duration timeout) throws DefiniteFailure {
+    static Sums shownBy(JsonEndpoint page, Duration timeout) throws DefiniteFailure {
         try {
             JsonNode shown = page.get(timeout);
             return new Sums(

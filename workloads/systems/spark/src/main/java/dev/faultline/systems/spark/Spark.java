@@ -80,7 +80,7 @@ public final class Spark
         if (fresh) {
             settings.files(node).forEach((path, text) -> node.shell().upload(text.getBytes(UTF_8), path, 0644));
         }
-        Supervisor.start(node, LOG, settings.programs(node));
+        ProcessSupervisor.start(node, LOG, settings.programs(node));
     }
 
     @Override
@@ -117,7 +117,7 @@ public final class Spark
         Node node = master.node();
         if (master.drivers() == 0) {
             var job = new SparkSettings(cluster.nodes()).submission(options.get(EFFECTS.name()), version(node));
-            JsonNode answer = new JsonPage(node, SparkSettings.SUBMISSION_PORT, "/v1/submissions/create")
+            JsonNode answer = new JsonEndpoint(node, SparkSettings.SUBMISSION_PORT, "/v1/submissions/create")
                     .post(job, REPLY_TIMEOUT);
             if (!answer.path("success").asBoolean()) {
                 throw new IOException(
@@ -138,12 +138,12 @@ public final class Spark
 
     @Override
     public Optional<Process> process(Node node) {
-        return Supervisor.process(node);
+        return ProcessSupervisor.process(node);
     }
 
     @Override
     public List<Process> others(Node node, Process first) {
-        return Supervisor.others(node, first);
+        return ProcessSupervisor.others(node, first);
     }
 
     @Override
@@ -186,7 +186,7 @@ public final class Spark
     }
 
     private static Optional<Duration> sinceLastRound(Node node, Duration timeout) throws IOException {
-        try (TaskStore store = new TaskStore(node, timeout)) {
+        try (ZooKeeperTaskStore store = new ZooKeeperTaskStore(node, timeout)) {
             return store.sinceLastRound();
         } catch (KeeperException e) {
             throw new IOException("ZooKeeper on " + node + " does not serve: " + e.code(), e);
@@ -203,7 +203,7 @@ public final class Spark
 
     @Override
     public Tasks tasks(Node node, Options options, Duration timeout) throws IOException, InterruptedException {
-        return new TaskStore(node, timeout);
+        return new ZooKeeperTaskStore(node, timeout);
     }
 
     /** Clients list the tasks in ZooKeeper, after a write through its quorum. */

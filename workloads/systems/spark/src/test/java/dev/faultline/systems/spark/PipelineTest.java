@@ -33,8 +33,8 @@ class PipelineTest {
         });
     }
 
-    private static JsonPage page(Door door) {
-        return new JsonPage(new Node("n2", "127.0.0.1", new NoShell()), door.port(), "/sums");
+    private static JsonEndpoint page(Door door) {
+        return new JsonEndpoint(new Node("n2", "127.0.0.1", new NoShell()), door.port(), "/sums");
     }
 
     @ParameterizedTest

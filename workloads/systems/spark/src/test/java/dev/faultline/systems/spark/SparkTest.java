@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SparkTest {
     @Test
     void a_task_is_done_when_spark_says_so_and_has_the_effects_that_are_there() {
-        Collection<Task> tasks = TaskStore.tasks(
+        Collection<Task> tasks = ZooKeeperTaskStore.tasks(
                 List.of("1", "2", "3"),
                 List.of("3", "4", "5"),
                 List.of("2_n1_01", "3_n2_02", "4_n1_09", "4_n3_03", "6_n2_04"));
@@ -61,7 +61,7 @@ class SparkTest {
             Node node =
                     new Node("n1", "127.0.0.1", new NoShell(), any -> new InetSocketAddress("127.0.0.1", door.port()));
 
-            assertThatThrownBy(() -> new TaskStore(node, Duration.ofMillis(200)))
+            assertThatThrownBy(() -> new ZooKeeperTaskStore(node, Duration.ofMillis(200)))
                     .hasMessage("ZooKeeper on n1 opens no session");
         }
     }

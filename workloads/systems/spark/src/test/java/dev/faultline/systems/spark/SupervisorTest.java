@@ -18,7 +18,7 @@ class SupervisorTest {
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void programs_are_started_again_and_die_with_it_and_so_do_their_children() throws Exception {
-        String script = Supervisor.script(Map.of("brief", "false", "parent", "sh -c 'sleep 60 & wait'"));
+        String script = ProcessSupervisor.script(Map.of("brief", "false", "parent", "sh -c 'sleep 60 & wait'"));
         List<Process> both = ProcessBuilder.startPipeline(
                 List.of(new ProcessBuilder("setsid", "bash", "-c", script), new ProcessBuilder("cat")));
         try (BufferedReader log = both.get(1).inputReader(UTF_8)) {

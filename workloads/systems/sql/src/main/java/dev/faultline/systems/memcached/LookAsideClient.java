@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * cache, a write changes the database and then deletes the key. A fill that a write has overtaken would bring the old value back, a
  * <em>stale set</em>. A lease, which the miss grants and the deletion revokes, prevents that.
  */
-record LookAsideClient(Pool pool, Registers database, CachePolicy policy, Clock clock) implements Caches {
+record LookAsideClient(ServerConnections pool, Registers database, CachePolicy policy, Clock clock) implements Caches {
     /** The cached marker for a key that has no value in the database. */
     private static final String NOTHING = "nil";
 
     @Override
     public Found read(String key) throws Exception {
-        MetaConnection server = pool.serverOf(key).orElse(null);
-        MetaConnection.Item item = server == null ? null : get(server, key);
+        MetaProtocolConnection server = pool.serverOf(key).orElse(null);
+        MetaProtocolConnection.Item item = server == null ? null : get(server, key);
         if (server == null || item == null) {
             return new Found(database.read(key), null);
         }
@@ -41,7 +41,7 @@ record LookAsideClient(Pool pool, Registers database, CachePolicy policy, Clock 
         return new Found(value, null);
     }
 
-    private MetaConnection.@Nullable Item get(MetaConnection server, String key) {
+    private MetaProtocolConnection.@Nullable Item get(MetaProtocolConnection server, String key) {
         try {
             return server.get(key, policy.leases());
         } catch (IOException e) {
@@ -52,7 +52,7 @@ record LookAsideClient(Pool pool, Registers database, CachePolicy policy, Clock 
 
     @Override
     public void write(String key, long value) throws Exception {
-        MetaConnection server = pool.serverOf(key)
+        MetaProtocolConnection server = pool.serverOf(key)
                 .orElseThrow(() -> new DefiniteFailure("not written, as the key's cache does not answer"));
         database.write(key, value);
         try {

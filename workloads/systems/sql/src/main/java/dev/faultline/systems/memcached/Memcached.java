@@ -110,7 +110,7 @@ public final class Memcached implements SystemUnderTest, Killable, Stoppable, Pa
     @Override
     public boolean ready(Node node) {
         try {
-            new MetaConnection(node, PROBE_TIMEOUT).close();
+            new MetaProtocolConnection(node, PROBE_TIMEOUT).close();
             return true;
         } catch (IOException e) {
             return false;
@@ -145,7 +145,7 @@ public final class Memcached implements SystemUnderTest, Killable, Stoppable, Pa
     public Caches caches(Node node, Options options, Duration timeout) throws Exception {
         List<Node> nodes = Objects.requireNonNull(pools.get(node.address()), "not started");
         CachePolicy policy = CachePolicy.of(options);
-        Pool pool = new Pool(nodes, policy.rehashes(), timeout.dividedBy(4), Clock.system());
+        ServerConnections pool = new ServerConnections(nodes, policy.rehashes(), timeout.dividedBy(4), Clock.system());
         return new LookAsideClient(
                 pool, database.registers(nodes.get(0), databaseOptions, timeout), policy, Clock.system());
     }

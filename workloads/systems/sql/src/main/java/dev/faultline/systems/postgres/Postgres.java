@@ -18,7 +18,7 @@ import dev.faultline.harness.system.NodeRange;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.systems.internal.Releases;
+import dev.faultline.systems.internal.ProductVersionOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class Postgres
     private static final String LOG = "/var/log/faultline/postgres.log";
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
-    private static final Releases RELEASES = new Releases("postgres", "10.0", "debian");
+    private static final ProductVersionOption RELEASES = new ProductVersionOption("postgres", "10.0", "debian");
 
     private static final Options PROBE =
             Options.resolve(List.of(Isolation.option()), Map.of("isolation", "read-committed"));
@@ -101,14 +101,15 @@ public final class Postgres
     @Override
     public String version(Node node) {
         return node.shell()
-                .exec(PostgresScripts.PROGRAM, "--version")
+                .exec(PostgresStartScripts.PROGRAM, "--version")
                 .orThrow()
                 .replaceFirst("(?s).*PostgreSQL\\) (\\S+).*", "$1");
     }
 
     @Override
     public void start(Node node, Cluster cluster, Options options, boolean fresh) {
-        node.shell().daemon(LOG, List.of("sh", "-c", fresh ? PostgresScripts.first() : PostgresScripts.again()));
+        node.shell()
+                .daemon(LOG, List.of("sh", "-c", fresh ? PostgresStartScripts.first() : PostgresStartScripts.again()));
     }
 
     @Override
@@ -119,7 +120,7 @@ public final class Postgres
     /** The postmaster. Session processes are younger, and change their names shortly after they start. */
     @Override
     public Optional<Process> process(Node node) {
-        return Processes.oldest(node, PostgresScripts.COMMAND);
+        return Processes.oldest(node, PostgresStartScripts.COMMAND);
     }
 
     /** Sessions and background work: the postmaster has started each of them. */
@@ -158,7 +159,7 @@ public final class Postgres
 
     @Override
     public String dataDirectory() {
-        return PostgresScripts.DATA;
+        return PostgresStartScripts.DATA;
     }
 
     @Override

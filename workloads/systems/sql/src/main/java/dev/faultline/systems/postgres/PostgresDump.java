@@ -36,7 +36,7 @@ record PostgresDump(Node source) implements Backup {
 
     private static Shell.Result run(Node server, String program, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
-                PostgresScripts.PROGRAMS + program,
+                PostgresStartScripts.PROGRAMS + program,
                 "--host=127.0.0.1",
                 "--port=" + Postgres.PORT,
                 "--username=postgres",

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.client.ReadGuarantee;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.internal.AdminRequest;
+import dev.faultline.harness.internal.AdminHttpRequest;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.HasLeader;
@@ -40,7 +40,7 @@ public abstract class PrimaryAndReplicas extends SqlCluster implements HasLeader
     /** The JSON response of the node's agent, whatever its HTTP status is. */
     protected static Optional<JsonNode> ask(Node node, String path, Duration timeout) {
         try {
-            return Optional.of(new AdminRequest("http://" + node.endpoint(AGENT_PORT) + path, timeout).json())
+            return Optional.of(new AdminHttpRequest("http://" + node.endpoint(AGENT_PORT) + path, timeout).json())
                     .filter(JsonNode::isObject);
         } catch (IOException e) {
             return Optional.empty();

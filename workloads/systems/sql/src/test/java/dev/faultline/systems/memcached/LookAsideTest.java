@@ -87,7 +87,7 @@ class LookAsideTest {
 
     private Caches client(Map<String, String> given) {
         CachePolicy policy = CachePolicy.of(Options.resolve(CachePolicy.OPTIONS, given));
-        Pool pool = new Pool(
+        ServerConnections pool = new ServerConnections(
                 List.of(first.as("n1"), second.as("n2")), policy.rehashes(), Duration.ofSeconds(5), new Time());
         Caches client = new LookAsideClient(pool, new Database(rows), policy, new Time());
         clients.add(client);
@@ -153,7 +153,7 @@ class LookAsideTest {
         client.write(KEY, 42);
         client.read(KEY);
         assertThat(client.read(KEY)).isEqualTo(new Found(42L, "n2"));
-        now += Pool.DEAD.toNanos();
+        now += ServerConnections.DEAD.toNanos();
         assertThat(client.read(KEY)).isEqualTo(new Found(41L, "n1"));
     }
 

@@ -27,7 +27,7 @@ final class CuratorElections implements LeaderElections {
     private static final String CANDIDATE = "candidate-";
     private static final String LEADER = WATCHED + "/leader-";
 
-    private final HolderSessions sessions;
+    private final LockHolderSessions sessions;
     private final FencedNode plan;
     private @Nullable Candidacy candidacy;
 
@@ -49,7 +49,7 @@ final class CuratorElections implements LeaderElections {
     }
 
     CuratorElections(ZooKeeperEndpoint endpoint, Duration timeout) throws Exception {
-        this.sessions = new HolderSessions(endpoint, timeout);
+        this.sessions = new LockHolderSessions(endpoint, timeout);
         this.plan = sessions.resource("/election-plan");
     }
 

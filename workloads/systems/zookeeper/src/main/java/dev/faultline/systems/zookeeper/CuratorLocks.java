@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * has no fencing token: here it is the sequence number of the holder's node.
  */
 final class CuratorLocks implements FencedLocks {
-    private final HolderSessions sessions;
+    private final LockHolderSessions sessions;
     private final Map<String, Mutex> held = new HashMap<>();
 
     /** The recipe exposes its znode only to subclasses. */
@@ -42,7 +42,7 @@ final class CuratorLocks implements FencedLocks {
     }
 
     CuratorLocks(ZooKeeperEndpoint endpoint, Duration timeout) throws Exception {
-        this.sessions = new HolderSessions(endpoint, timeout);
+        this.sessions = new LockHolderSessions(endpoint, timeout);
     }
 
     @Override

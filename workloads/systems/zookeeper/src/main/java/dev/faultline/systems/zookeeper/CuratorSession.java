@@ -21,7 +21,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 final class CuratorSession implements AutoCloseable {
     private static final int SEQUENCE_DIGITS = 10;
 
-    private final Optional<Relay> relay;
+    private final Optional<LoopbackRelay> relay;
     private final CuratorFramework curator;
     private final Set<String> folders = new HashSet<>();
     private volatile boolean over;
@@ -32,7 +32,7 @@ final class CuratorSession implements AutoCloseable {
         ZKClientConfig settings = ZooKeeperSession.settings();
         settings.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Integer.toString(millis));
         curator = CuratorFrameworkFactory.builder()
-                .connectString(relay.map(Relay::endpoint).orElse(endpoint.address()))
+                .connectString(relay.map(LoopbackRelay::endpoint).orElse(endpoint.address()))
                 .ensembleTracker(false)
                 .retryPolicy(new RetryNTimes(0, 0))
                 .sessionTimeoutMs(Math.toIntExact(session.toMillis()))
@@ -56,7 +56,7 @@ final class CuratorSession implements AutoCloseable {
         }
         if (!open) {
             throw new DefiniteFailure("not sent, no session within " + millis + " ms"
-                    + relay.map(Relay::lastFailure).orElse(""));
+                    + relay.map(LoopbackRelay::lastFailure).orElse(""));
         }
     }
 
@@ -105,7 +105,7 @@ final class CuratorSession implements AutoCloseable {
     @Override
     public void close() {
         over = true;
-        relay.ifPresent(Relay::close);
+        relay.ifPresent(LoopbackRelay::close);
         DaemonThreads.start("closing curator", curator::close);
     }
 }

@@ -22,7 +22,7 @@ record ServerStatus(Node node, String version, String mode, long epoch) {
     static Optional<ServerStatus> of(Node node, Duration timeout) {
         try (Socket socket = new Socket()) {
             int millis = (int) timeout.toMillis();
-            socket.connect(node.fromHere(Ensemble.CLIENT_PORT), millis);
+            socket.connect(node.fromHere(EnsembleConfiguration.CLIENT_PORT), millis);
             socket.setSoTimeout(millis);
             socket.getOutputStream().write("srvr\n".getBytes(US_ASCII));
             return parse(node, new String(socket.getInputStream().readAllBytes(), US_ASCII));

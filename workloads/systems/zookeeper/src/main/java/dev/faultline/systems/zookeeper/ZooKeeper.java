@@ -22,7 +22,7 @@ import dev.faultline.harness.system.Killable;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Processes;
 import dev.faultline.harness.system.SystemUnderTest;
-import dev.faultline.systems.internal.Releases;
+import dev.faultline.systems.internal.ProductVersionOption;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -46,13 +46,13 @@ public final class ZooKeeper
                 OneTimeWatches.Offered,
                 Transactions.Offered {
     private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-    private static final Releases RELEASES =
-            new Releases("zookeeper", "3.6.0", List.of("debian"), Map.of("3.9", "3.9.5"));
+    private static final ProductVersionOption RELEASES =
+            new ProductVersionOption("zookeeper", "3.6.0", List.of("debian"), Map.of("3.9", "3.9.5"));
     private static final Option VERSION = RELEASES.option("debian: 3.8, from Debian's package; 3.9: Apache's release");
 
     /** An image has the jars of one version. */
     private static final List<String> CLASS_PATH = List.of(
-            Ensemble.FOLDER,
+            EnsembleConfiguration.FOLDER,
             "/opt/zookeeper/*",
             "/usr/share/java/zookeeper.jar",
             "/usr/share/java/slf4j-log4j12.jar",
@@ -62,7 +62,8 @@ public final class ZooKeeper
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
     private final AtomicLong marks = new AtomicLong();
-    private final ZooKeeperClients clients = new ZooKeeperClients(node -> node.endpoint(Ensemble.CLIENT_PORT));
+    private final ZooKeeperClients clients =
+            new ZooKeeperClients(node -> node.endpoint(EnsembleConfiguration.CLIENT_PORT));
 
     @Override
     public String name() {
@@ -88,7 +89,7 @@ public final class ZooKeeper
      */
     @Override
     public Ports ports() {
-        return Ports.client(Ensemble.CLIENT_PORT);
+        return Ports.client(EnsembleConfiguration.CLIENT_PORT);
     }
 
     @Override
@@ -114,10 +115,15 @@ public final class ZooKeeper
     @Override
     public void start(Node node, Cluster cluster, Options options, boolean fresh) {
         if (fresh) {
-            Ensemble ensemble = new Ensemble(cluster.nodes());
-            node.shell().upload(ensemble.configuration().getBytes(UTF_8), Ensemble.FOLDER + "/zoo.cfg", 0644);
-            node.shell().upload(ensemble.id(node).getBytes(UTF_8), Ensemble.DATA + "/myid", 0644);
-            node.shell().upload(Ensemble.LOGGING.getBytes(UTF_8), Ensemble.FOLDER + "/log4j.properties", 0644);
+            EnsembleConfiguration ensemble = new EnsembleConfiguration(cluster.nodes());
+            node.shell()
+                    .upload(ensemble.configuration().getBytes(UTF_8), EnsembleConfiguration.FOLDER + "/zoo.cfg", 0644);
+            node.shell().upload(ensemble.id(node).getBytes(UTF_8), EnsembleConfiguration.DATA + "/myid", 0644);
+            node.shell()
+                    .upload(
+                            EnsembleConfiguration.LOGGING.getBytes(UTF_8),
+                            EnsembleConfiguration.FOLDER + "/log4j.properties",
+                            0644);
         }
         node.shell()
                 .daemon(
@@ -129,7 +135,7 @@ public final class ZooKeeper
                                 "-cp",
                                 String.join(":", CLASS_PATH),
                                 MAIN,
-                                Ensemble.FOLDER + "/zoo.cfg"));
+                                EnsembleConfiguration.FOLDER + "/zoo.cfg"));
     }
 
     @Override
@@ -195,7 +201,7 @@ public final class ZooKeeper
 
     private static Registers connect(Node node, Duration timeout) throws Exception {
         return new ZooKeeperRegisters(
-                ZooKeeperEndpoint.plain(node.endpoint(Ensemble.CLIENT_PORT)), ReadMode.QUORUM, timeout);
+                ZooKeeperEndpoint.plain(node.endpoint(EnsembleConfiguration.CLIENT_PORT)), ReadMode.QUORUM, timeout);
     }
 
     @Override

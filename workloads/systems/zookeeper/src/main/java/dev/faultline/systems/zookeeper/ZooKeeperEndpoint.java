@@ -18,7 +18,9 @@ record ZooKeeperEndpoint(String address, Login login, Optional<SSLSocketFactory>
     }
 
     /** A new relay for one session; empty if the driver can connect directly. */
-    Optional<Relay> relay(Duration timeout) throws IOException {
-        return tls.isPresent() || login.hasUser() ? Optional.of(new Relay(this, false, timeout)) : Optional.empty();
+    Optional<LoopbackRelay> relay(Duration timeout) throws IOException {
+        return tls.isPresent() || login.hasUser()
+                ? Optional.of(new LoopbackRelay(this, false, timeout))
+                : Optional.empty();
     }
 }

@@ -37,7 +37,7 @@ final class ZooKeeperSession implements KeyValueTransactions.Connection {
     private static final String ROOT = "/";
     private static final Duration SHORTEST = Duration.ofSeconds(4);
 
-    private final Optional<Relay> relay;
+    private final Optional<LoopbackRelay> relay;
     private final ZooKeeper client;
     private final Duration timeout;
     private volatile boolean broken;
@@ -65,8 +65,8 @@ final class ZooKeeperSession implements KeyValueTransactions.Connection {
                 connected.countDown();
             }
         };
-        this.client =
-                new ZooKeeper(relay.map(Relay::endpoint).orElse(endpoint.address()), session, watcher, settings());
+        this.client = new ZooKeeper(
+                relay.map(LoopbackRelay::endpoint).orElse(endpoint.address()), session, watcher, settings());
         boolean open = false;
         try {
             open = connected.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -77,7 +77,7 @@ final class ZooKeeperSession implements KeyValueTransactions.Connection {
         }
         if (!open) {
             throw new IOException("no session within " + timeout.toMillis() + " ms"
-                    + relay.map(Relay::lastFailure).orElse(""));
+                    + relay.map(LoopbackRelay::lastFailure).orElse(""));
         }
     }
 
@@ -217,7 +217,7 @@ final class ZooKeeperSession implements KeyValueTransactions.Connection {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            relay.ifPresent(Relay::close);
+            relay.ifPresent(LoopbackRelay::close);
         }
     }
 }

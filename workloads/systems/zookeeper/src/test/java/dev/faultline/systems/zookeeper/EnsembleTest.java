@@ -14,7 +14,7 @@ class EnsembleTest {
 
     @Test
     void every_server_is_named_with_its_ports_in_the_same_order_on_every_node() {
-        Ensemble ensemble = new Ensemble(List.of(FIRST, SECOND));
+        EnsembleConfiguration ensemble = new EnsembleConfiguration(List.of(FIRST, SECOND));
         assertThat(ensemble.configuration().lines())
                 .contains("server.1=10.0.0.11:2888:3888", "server.2=10.0.0.12:2888:3888", "clientPort=2181")
                 .noneMatch(String::isBlank);
@@ -24,6 +24,7 @@ class EnsembleTest {
 
     @Test
     void a_node_outside_has_no_id() {
-        assertThatThrownBy(() -> new Ensemble(List.of(FIRST)).id(SECOND)).hasMessageContaining("n2");
+        assertThatThrownBy(() -> new EnsembleConfiguration(List.of(FIRST)).id(SECOND))
+                .hasMessageContaining("n2");
     }
 }

@@ -6,7 +6,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.UnknownNode;
+import dev.faultline.harness.store.internal.UnknownNodePlaceholder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class CounterexampleRefiner {
 
     private static boolean cutOff(Operation operation, FaultsRecord faults) {
         return operation.isOk()
-                && !UnknownNode.is(operation.node())
+                && !UnknownNodePlaceholder.is(operation.node())
                 && faults.faults().stream()
                         .anyMatch(window ->
                                 cutOff(operation, window) && LinearizabilityExplainer.proved(window, operation));

@@ -21,7 +21,7 @@ final class FaultContextExplainer {
     private final Witness witness;
     private final List<Window> windows;
     private final boolean hasLosses;
-    private final Optional<LossTiming.Explanation> timing;
+    private final Optional<LossFaultCorrelator.Explanation> timing;
 
     /** The violating operations that a concurrent fault may explain. */
     private final List<Operation> culprits;
@@ -43,8 +43,9 @@ final class FaultContextExplainer {
         List<Window> earlier =
                 windows.stream().filter(window -> window.injectStart() <= shown).toList();
         this.hasLosses = !lost.isEmpty();
-        this.timing =
-                hasLosses ? new LossTiming(List.copyOf(lost.values()), earlier, history).explain() : Optional.empty();
+        this.timing = hasLosses
+                ? new LossFaultCorrelator(List.copyOf(lost.values()), earlier, history).explain()
+                : Optional.empty();
         boolean beforeFaults = timing.filter(found -> !found.duringFaults()).isPresent();
         this.culprits = cited.stream()
                 .filter(Cited::culprit)
@@ -67,7 +68,7 @@ final class FaultContextExplainer {
     }
 
     static String sentence(Witness witness) {
-        return TerminalText.line(witness.summary());
+        return TerminalSanitizer.line(witness.summary());
     }
 
     /** The checker's summary, and the faults that the times of the losses point to. */
@@ -80,8 +81,8 @@ final class FaultContextExplainer {
      * violating operations outside faults.
      */
     List<String> rest() {
-        List<String> lines =
-                new ArrayList<>(witness.story().stream().map(TerminalText::line).toList());
+        List<String> lines = new ArrayList<>(
+                witness.story().stream().map(TerminalSanitizer::line).toList());
         for (Window window : windows) {
             List<Operation> within = culprits.stream()
                     .filter(culprit -> LinearizabilityExplainer.inForce(window, culprit))

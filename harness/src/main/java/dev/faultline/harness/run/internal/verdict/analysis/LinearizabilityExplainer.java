@@ -9,7 +9,7 @@ import dev.faultline.checkers.linear.Staleness;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
-import dev.faultline.harness.store.internal.UnknownNode;
+import dev.faultline.harness.store.internal.UnknownNodePlaceholder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,7 @@ final class LinearizabilityExplainer {
 
     /** The one-sentence summary. */
     static String sentence(LinearizabilityWitness witness) {
-        return (witness.key() == null ? "the history" : "key " + TerminalText.plain(witness.key()))
+        return (witness.key() == null ? "the history" : "key " + TerminalSanitizer.plain(witness.key()))
                 + " is not linearizable: " + call(witness.misfit()) + impossible(witness);
     }
 
@@ -101,7 +101,7 @@ final class LinearizabilityExplainer {
 
     /** The sentence about another violated key. */
     static String sentence(LinearizabilityWitness.Other other) {
-        return "key " + TerminalText.plain(String.valueOf(other.key())) + " is not linearizable: "
+        return "key " + TerminalSanitizer.plain(String.valueOf(other.key())) + " is not linearizable: "
                 + call(other.misfit()) + ", which no order of the operations explains";
     }
 
@@ -137,16 +137,16 @@ final class LinearizabilityExplainer {
     private static Optional<String> faultAfter(Operation write, Operation badOp, FaultsRecord faults) {
         List<Window> between = faults.faults().stream()
                 .filter(window ->
-                        LossTiming.onset(window) >= write.completedAt() && window.began() <= badOp.invokedAt())
-                .sorted(Comparator.comparingLong(LossTiming::onset))
+                        LossFaultCorrelator.onset(window) >= write.completedAt() && window.began() <= badOp.invokedAt())
+                .sorted(Comparator.comparingLong(LossFaultCorrelator::onset))
                 .toList();
         if (between.isEmpty() || write.function().equals("read")) {
             return Optional.empty();
         }
-        long lead = LossTiming.onset(between.get(0)) - write.completedAt();
-        return between.size() > 1 && lead > LossTiming.GAP_NANOS_MAX
+        long lead = LossFaultCorrelator.onset(between.get(0)) - write.completedAt();
+        return between.size() > 1 && lead > LossFaultCorrelator.GAP_NANOS_MAX
                 ? Optional.empty()
-                : Optional.of("that write was acknowledged " + LossTiming.before(between.get(0), lead));
+                : Optional.of("that write was acknowledged " + LossFaultCorrelator.before(between.get(0), lead));
     }
 
     static boolean inForce(Window window, Operation operation) {
@@ -164,7 +164,7 @@ final class LinearizabilityExplainer {
         // Where no nodes are bound to serve, a majority may be left that is too few for this system.
         List<String> majority = window.majorityDuring(badOp.invokedAt(), badOp.completedAt());
         String lack = majority.isEmpty() ? " with too few nodes for a quorum" : " without a majority";
-        String hit = UnknownNode.is(badOp.node()) || noSides || majority.contains(badOp.node())
+        String hit = UnknownNodePlaceholder.is(badOp.node()) || noSides || majority.contains(badOp.node())
                 ? ""
                 : (window.majority().contains(badOp.node()) ? ", with other faults leaving " : ", leaving ")
                         + badOp.node()
@@ -196,7 +196,7 @@ final class LinearizabilityExplainer {
     }
 
     private static String printed(@Nullable Object value) {
-        return TerminalText.plain(Edn.print(value));
+        return TerminalSanitizer.plain(Edn.print(value));
     }
 
     static String seconds(long nanos) {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What is known of the part of a long history that lies outside its {@linkplain HistoryWindow window}.
+ * What is known of the part of a long history that lies outside its {@linkplain LongHistoryWindow window}.
  *
  * @param windowFrom from this moment on the window has every operation
  * @param operations by function

@@ -7,8 +7,8 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.VerdictRecord.Violation;
-import dev.faultline.harness.store.internal.CheckRecord;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -19,11 +19,11 @@ public final class ServiceNameRewriter {
     private static final Pattern NODE = Pattern.compile("\\bn[0-9]+\\b");
 
     /** These checkers quote log lines and error messages. */
-    private static final List<String> QUOTING = List.of("logs", "stats", CheckRecord.FINDING);
+    private static final List<String> QUOTING = List.of("logs", "stats", CheckResultRecord.FINDING);
 
     private ServiceNameRewriter() {}
 
-    public static VerdictRecord of(VerdictRecord verdict, ServiceNames names, History history) {
+    public static VerdictRecord of(VerdictRecord verdict, NodeServiceNames names, History history) {
         if (names.topology().members().isEmpty() || hasDataLikeNodes(history)) {
             return verdict;
         }
@@ -78,7 +78,7 @@ public final class ServiceNameRewriter {
     }
 
     /** A verdict joins the sentences of several checkers, of which only the quoting ones must stay as they are. */
-    private static String outside(List<String> quotes, String text, ServiceNames names) {
+    private static String outside(List<String> quotes, String text, NodeServiceNames names) {
         for (String quote : quotes) {
             int at = text.indexOf(quote);
             if (at >= 0 && !quote.isEmpty()) {

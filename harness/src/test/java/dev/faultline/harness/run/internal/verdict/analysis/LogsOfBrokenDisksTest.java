@@ -142,7 +142,7 @@ class LogsOfBrokenDisksTest {
         RunFolder folder = new RunFolder(path);
         Files.writeString(Files.createDirectories(folder.logs("n1")).resolve("db.log"), line);
 
-        Finding found = LogCheck.judge(folder, faults("kill", "nodes"), common -> common, true);
+        Finding found = FatalLogCheck.judge(folder, faults("kill", "nodes"), common -> common, true);
 
         List<?> messages = (List<?>) found.details().get(LogPatterns.MESSAGES);
         assertThat(Symptoms.ofLogLine(line))
@@ -153,6 +153,6 @@ class LogsOfBrokenDisksTest {
         RunFolder folder = new RunFolder(path);
         Files.writeString(
                 Files.createDirectories(folder.logs(node)).resolve("etcd.log"), "2026-01-01 00:00:00.000000 " + line);
-        return LogCheck.judge(folder, faults, common -> common, !oldRules).verdict() instanceof Valid;
+        return FatalLogCheck.judge(folder, faults, common -> common, !oldRules).verdict() instanceof Valid;
     }
 }

@@ -8,7 +8,7 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.Topology.Member;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
-import dev.faultline.harness.store.internal.ServiceNames;
+import dev.faultline.harness.store.internal.NodeServiceNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceNameRewriterTest {
-    private static final ServiceNames NAMES = new ServiceNames(new Topology(
+    private static final NodeServiceNames NAMES = new NodeServiceNames(new Topology(
             List.of(
                     new Member("n1", "a$1", "a$1", null, Ports.client(80)),
                     new Member("n2", "n1", "n1", null, Ports.client(80))),

@@ -2,7 +2,7 @@ package dev.faultline.systems.etcd.internal;
 
 import dev.faultline.clients.Login;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.internal.AdminRequest;
+import dev.faultline.harness.internal.AdminHttpRequest;
 import dev.faultline.harness.internal.UncheckedIo;
 import dev.faultline.harness.tls.ClientTls;
 import io.grpc.netty.GrpcSslContexts;
@@ -58,8 +58,8 @@ public record EtcdEndpoint(String address, Node node, Login login) {
     }
 
     /** Prepares a request to the JSON gateway, on a connection of its own. It does not log in. */
-    public AdminRequest request(String path, Duration timeout) throws IOException {
-        AdminRequest request = new AdminRequest(url() + path, timeout);
+    public AdminHttpRequest request(String path, Duration timeout) throws IOException {
+        AdminHttpRequest request = new AdminHttpRequest(url() + path, timeout);
         login.tls().ifPresent(tls -> request.tls(tls.sockets(node)));
         return request;
     }

@@ -4,7 +4,7 @@ import static dev.faultline.harness.internal.JsonMappers.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.clients.Login;
-import dev.faultline.harness.internal.AdminRequest;
+import dev.faultline.harness.internal.AdminHttpRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -72,7 +72,7 @@ public final class EtcdGateway {
     private static InputStream send(
             EtcdEndpoint member, String path, Optional<String> token, String body, Duration timeout)
             throws IOException {
-        AdminRequest request = member.request(path, timeout);
+        AdminHttpRequest request = member.request(path, timeout);
         token.ifPresent(text -> request.header("Authorization", text));
         if (!body.isEmpty()) {
             request.post(body);

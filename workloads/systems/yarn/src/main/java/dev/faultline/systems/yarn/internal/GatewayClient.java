@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.Tasks;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.internal.AdminRequest;
+import dev.faultline.harness.internal.AdminHttpRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -25,7 +25,7 @@ record GatewayClient(Node node, Duration timeout, boolean recovery) implements T
     /** Returns once the application has reached the state ACCEPTED. */
     @Override
     public void submit(long id) throws IOException, DefiniteFailure {
-        AdminRequest request = request(node, "/tasks/" + id, timeout);
+        AdminHttpRequest request = request(node, "/tasks/" + id, timeout);
         request.post("");
         if (request.status() == REJECTED) {
             request.body().close();
@@ -74,11 +74,11 @@ record GatewayClient(Node node, Duration timeout, boolean recovery) implements T
         return answer(request(node, path, timeout));
     }
 
-    private static AdminRequest request(Node node, String path, Duration timeout) throws IOException {
-        return new AdminRequest("http://" + node.endpoint(PORT) + path, timeout);
+    private static AdminHttpRequest request(Node node, String path, Duration timeout) throws IOException {
+        return new AdminHttpRequest("http://" + node.endpoint(PORT) + path, timeout);
     }
 
-    private static String answer(AdminRequest request) throws IOException {
+    private static String answer(AdminHttpRequest request) throws IOException {
         try (InputStream body = request.body()) {
             String text = new String(body.readAllBytes(), UTF_8);
             if (request.status() != 200) {

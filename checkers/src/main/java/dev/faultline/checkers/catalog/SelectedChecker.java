@@ -1,0 +1,122 @@
+package dev.faultline.checkers.catalog;
+
+import dev.faultline.checkers.explain.Explainer;
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.linear.Budget;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.TellsVacuity;
+import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.checkers.verdict.Verdict;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A selected checker with its explainer and hints, not yet bound to a budget.
+ *
+ * @param checker creates the checker, which may report a violation before it has explained it
+ * @param explainer null if the witness is the only explanation
+ * @param hints finds likely usage mistakes
+ * @param taken the detected model and options; null if the caller named the model
+ * @param history an adapted history with the same ranks, to check instead of the recorded one; null if there is none
+ */
+record SelectedChecker(
+        BiFunction<Budget, Consumer<Verdict>, Checker> checker,
+        @Nullable Function<Budget, Explainer<?>> explainer,
+        UsageHints hints,
+        @Nullable String taken,
+        @Nullable History history) {
+
+    SelectedChecker(
+            BiFunction<Budget, Consumer<Verdict>, Checker> checker,
+            @Nullable Function<Budget, Explainer<?>> explainer,
+            UsageHints hints) {
+        this(checker, explainer, hints, null, null);
+    }
+
+    static SelectedChecker of(Checker checker, UsageHints hints) {
+        return new SelectedChecker((budget, early) -> checker, null, hints);
+    }
+
+    /** Returns a copy that records the detected model and options. */
+    SelectedChecker takenFor(String what) {
+        return new SelectedChecker(checker, explainer, hints, what, history);
+    }
+
+    /** Returns a copy that checks the given adapted history. */
+    SelectedChecker about(History reading) {
+        return new SelectedChecker(checker, explainer, hints, taken, reading);
+    }
+
+    SelectedChecker with(UsageHints others) {
+        return new SelectedChecker(checker, explainer, others, taken, history);
+    }
+
+    /** Returns a copy that applies the function to a VALID finding. */
+    SelectedChecker ifValid(UnaryOperator<Finding> amend) {
+        return new SelectedChecker(
+                (budget, early) -> new AmendingChecker(checker.apply(budget, early), amend),
+                explainer,
+                hints,
+                taken,
+                history);
+    }
+
+    /** Returns a copy that is UNKNOWN instead of VALID if another reading of the history is INVALID. */
+    SelectedChecker unlessRefutedBy(SelectedChecker other, String cause) {
+        BiFunction<Budget, Consumer<Verdict>, Checker> both =
+                (budget, early) -> new AmendingChecker(checker.apply(budget, early), valid -> {
+                    Verdict second =
+                            other.checker.apply(budget, any -> {}).check(Objects.requireNonNull(other.history));
+                    return second instanceof Invalid
+                            ? new Finding(valid.checker(), Verdict.unknown(cause), Map.of())
+                            : valid;
+                });
+        return new SelectedChecker(both, explainer, hints, taken, history);
+    }
+
+    /** Returns a copy that adds a remark to a VALID finding, to say what was not checked. */
+    SelectedChecker remarking(String remark) {
+        return ifValid(valid -> {
+            Map<String, Object> details = new LinkedHashMap<>(valid.details());
+            details.merge(Finding.REMARK, remark, (first, second) -> first + "; " + second);
+            return new Finding(valid.checker(), valid.verdict(), details);
+        });
+    }
+
+    private record AmendingChecker(Checker checker, UnaryOperator<Finding> amend) implements Checker, TellsVacuity {
+        @Override
+        public String name() {
+            return checker.name();
+        }
+
+        @Override
+        public Verdict check(History history) {
+            return find(history).verdict();
+        }
+
+        @Override
+        public Finding find(History history) {
+            Finding finding = checker.find(history);
+            return finding.verdict() instanceof Valid ? amend.apply(finding) : finding;
+        }
+
+        @Override
+        public Optional<String> vacuity(History history) {
+            return checker instanceof TellsVacuity source ? source.vacuity(history) : Optional.empty();
+        }
+    }
+
+    /** The history to check, given the one that was read. */
+    History subject(History read) {
+        return history == null ? read : history;
+    }
+}

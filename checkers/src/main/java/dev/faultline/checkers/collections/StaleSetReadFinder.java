@@ -1,0 +1,88 @@
+package dev.faultline.checkers.collections;
+
+import dev.faultline.checkers.history.Edn;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.PrecomputedWitness;
+import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Witness;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the first read of a set that lacks an element which was known to be there when the read began. The operation that made an element
+ * known is its <em>source</em>: its acknowledged add or, if reads are linearizable, a read that returned it.
+ *
+ * <p>One pass takes the reads in the order of their invocations, and the sources in the order of their completions. A read that passes holds
+ * all known elements, so the time is linear in the number of elements read, apart from sorting the operations.
+ */
+final class StaleSetReadFinder {
+    private StaleSetReadFinder() {}
+
+    /**
+     * @param acknowledged successful adds
+     * @param reads successful reads, in the order of their invocations
+     */
+    static Optional<Witness> first(List<Operation> acknowledged, List<Operation> reads, boolean linearizable) {
+        List<Operation> sources = Stream.concat(acknowledged.stream(), linearizable ? reads.stream() : Stream.empty())
+                .sorted(Comparator.comparingInt(Operation::completedRank))
+                .toList();
+        Map<@Nullable Object, Operation> known = new LinkedHashMap<>();
+        int next = 0;
+        for (Operation read : reads) {
+            for (; next < sources.size() && sources.get(next).completedRank() < read.invokedRank(); next++) {
+                Operation source = sources.get(next);
+                if (isRead(source)) {
+                    SetChecker.elements(source).forEach(element -> known.putIfAbsent(element, source));
+                } else {
+                    known.putIfAbsent(source.argument(), source);
+                }
+            }
+            Set<@Nullable Object> held = new HashSet<>(SetChecker.elements(read));
+            if (!held.containsAll(known.keySet())) {
+                known.keySet().removeIf(held::contains);
+                return Optional.of(witness(read, known));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isRead(Operation operation) {
+        return operation.function().equals("read");
+    }
+
+    private static Witness witness(Operation read, Map<@Nullable Object, Operation> missing) {
+        List<@Nullable Object> elements = new ArrayList<>(missing.keySet());
+        String element = Edn.print(elements.get(0));
+        Operation source = missing.values().iterator().next();
+        long returned =
+                missing.values().stream().filter(StaleSetReadFinder::isRead).count();
+        String how = returned == 0
+                ? "had been acknowledged before it began"
+                : returned == missing.size()
+                        ? "an earlier read had returned"
+                        : "had been acknowledged or returned before it began";
+        return new PrecomputedWitness(
+                "a read from " + IncompleteReaders.reader(read) + " lacks "
+                        + ExplanationFormat.count(elements.size(), "element", "elements") + " ("
+                        + RangeFormat.of(elements) + ") that " + how,
+                List.of(
+                        ExplanationFormat.who(source)
+                                + (isRead(source) ? " read " : " added ")
+                                + element
+                                + ExplanationFormat.at(" by ", source.completedAt()),
+                        ExplanationFormat.who(read) + " began a read" + ExplanationFormat.at(" at ", read.invokedAt())
+                                + ", after that, and did not find it"),
+                List.of(
+                        Cited.culprit(read, "a read that lacks " + element),
+                        Cited.context(source, (isRead(source) ? "an earlier read that has " : "added ") + element)),
+                Map.of("stale", elements.stream().map(Edn::print).toList()));
+    }
+}

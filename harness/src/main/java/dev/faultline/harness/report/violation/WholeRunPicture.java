@@ -1,0 +1,88 @@
+package dev.faultline.harness.report.violation;
+
+import dev.faultline.checkers.explain.internal.LaneBuilder;
+import dev.faultline.checkers.explain.internal.Picture;
+import dev.faultline.checkers.explain.internal.Picture.Line;
+import dev.faultline.checkers.explain.internal.PictureOperation;
+import dev.faultline.checkers.explain.internal.PictureSelector;
+import dev.faultline.checkers.explain.internal.TimelineMark;
+import dev.faultline.checkers.explain.internal.TimelineMark.Look;
+import dev.faultline.checkers.explain.internal.ViolationContext;
+import dev.faultline.checkers.sanity.LogPatterns;
+import dev.faultline.harness.report.Shown;
+import dev.faultline.harness.report.stored.LogLine;
+import dev.faultline.harness.report.stored.ReportInput;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.FailedStarts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Shows a violation that cites no operation, over the requests and faults of the whole run. */
+record WholeRunPicture(ReportInput run, ViolationContext scene) {
+    private static final int QUOTES_MAX = 10;
+
+    /** A node that cannot start, with the log of its last attempt. */
+    Picture of(FailedStarts.Failure failure) {
+        String node = run.name(failure.node(), 40);
+        String error = Objects.requireNonNullElse(failure.firstError(), "").strip();
+        // A kill is proved only once its node runs again, so this step cannot wait for a proof.
+        Optional<ViolationContext.Fault> fault = IntStream.range(
+                        0, scene.faults().size())
+                .filter(i ->
+                        failure.after().startsWith(run.faults().faults().get(i).name() + " "))
+                .mapToObj(scene.faults()::get)
+                .findFirst();
+        long since = fault.map(ViolationContext.Fault::effectTo).orElse(0L);
+        LaneBuilder lanes = new LaneBuilder(scene);
+        fault.ifPresent(one -> lanes.step(
+                one.action(),
+                "At " + scene.at(one.from()) + "."
+                        + (since < one.to() ? " Faultline began to heal it at " + scene.at(since) + "." : ""),
+                new TimelineMark(Look.FAULT, "", one.from(), one.to(), one.label())));
+        lanes.step(
+                node + " did not start again",
+                PictureSelector.headline(failure.how())
+                        + (error.isEmpty() ? "" : "\nIts first error: " + Shown.cut(error, 300)),
+                new TimelineMark(Look.WRONG, node, since, run.end(), "cannot start"));
+
+        List<Line> log = new ArrayList<>();
+        if (!error.isEmpty()) {
+            log.add(new Line("first error", error, true, -1));
+        }
+        log.add(new Line("log of " + node, "", false, -1));
+        failure.log().forEach(line -> log.add(Line.of(line)));
+        String headline = node + " cannot start after " + run.names().in(failure.after())
+                + (error.isEmpty() ? "." : ": " + Shown.cut(error, 120));
+        return picture(node + " cannot start", headline, lanes, log);
+    }
+
+    /** Any other finding, such as a missed objective, with the log lines that it quotes. */
+    Picture of(VerdictRecord.Found found) {
+        List<LogLine> quoted = run.excerpt().lines().stream()
+                .filter(line -> line.is(LogLine.Mark.QUOTED) && found.details().containsKey(LogPatterns.MESSAGES))
+                .limit(QUOTES_MAX)
+                .toList();
+        TimelineMark mark = quoted.stream()
+                .filter(line -> line.at() >= 0)
+                .findFirst()
+                .map(line -> new TimelineMark(
+                        Look.ALARM, run.name(line.source(), 40), line.at(), line.at(), "logged an error"))
+                .orElse(new TimelineMark(Look.FORBIDDEN, "", 0, run.end(), found.sentence()));
+        LaneBuilder lanes = new LaneBuilder(scene);
+        lanes.faultSteps(mark.look() == Look.ALARM ? scene.faultsDuring(0, mark.to()) : List.of());
+        lanes.step("The check “" + found.checker() + "” failed", found.sentence(), mark);
+        List<Line> log = quoted.stream()
+                .map(line -> new Line(run.name(line.source(), 40), line.text(), true, -1))
+                .toList();
+        return picture(Shown.cut(found.checker(), 40), PictureSelector.headline(found.sentence()), lanes, log);
+    }
+
+    private Picture picture(String label, String headline, LaneBuilder lanes, List<Line> log) {
+        lanes.points("succeeded", scene.select(PictureOperation::isOk), op -> op.mark(Look.DOT));
+        Picture.View view = lanes.toScale("Requests and faults", 0, run.end());
+        return new Picture(label, headline, List.of(view), lanes.steps(), log, List.of());
+    }
+}

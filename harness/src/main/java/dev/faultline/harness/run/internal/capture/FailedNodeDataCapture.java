@@ -1,0 +1,128 @@
+package dev.faultline.harness.run.internal.capture;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.internal.HasContainerData;
+import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.run.internal.RunParticipant;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.FailedStarts;
+import dev.faultline.harness.system.HasBackups;
+import dev.faultline.harness.system.HasDisk;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Keeps the data directory of each node that cannot start, so that its developers can repeat the failure without a fault. Masking a
+ * secret would break the files' checksums, so the archive lies among the packet captures, which are never passed on with a run.
+ */
+public record FailedNodeDataCapture(SystemUnderTest system, RunFolder folder, Clock clock) implements RunParticipant {
+    /** The limit on each compressed archive. */
+    private static final int MEBIBYTES_MAX = 100;
+
+    /** An archive is named after its node, with this ending. */
+    public static final String SUFFIX = "-data.tar.gz";
+
+    private static final String ON_NODE = "/var/tmp/faultline-data.tar.gz";
+    private static final Duration EXIT_TIMEOUT = TimeoutScaling.seconds(10);
+    private static final Duration COPY_TIMEOUT = TimeoutScaling.seconds(60);
+
+    @Override
+    public void beforeTearDown(Cluster cluster) {
+        FailedStarts failed = FailedStarts.read(folder);
+        List<String> sentences = failed.nodes().stream()
+                .map(failure -> "the data directory of "
+                        + system.topology(cluster.names()).nameOf(failure.node()) + " " + keep(cluster, failure.node()))
+                .toList();
+        List<String> remarks =
+                Stream.concat(sentences.stream(), failed.remarks().stream()).toList();
+        new FailedStarts(failed.nodes(), failed.down(), failed.givenUp(), remarks, failed.outlasted()).write(folder);
+    }
+
+    /** Returns what became of the directory. It throws nothing, because no verdict depends on the copy. */
+    private String keep(Cluster cluster, String name) {
+        if (!(system instanceof HasDisk || system instanceof HasBackups)) {
+            return "was not kept, because the system declares none"
+                    + (system.origin().isPresent() ? " in x-faultline.data" : "");
+        }
+        Path file = folder.captures().resolve(name + SUFFIX);
+        try {
+            PacketCapture.createPrivate(folder.captures());
+            boolean whole = false;
+            try {
+                whole = copy(cluster, cluster.node(name), file);
+            } finally {
+                if (!whole) {
+                    Files.deleteIfExists(file);
+                }
+            }
+            return whole
+                    ? "is in the run's " + folder.path().relativize(file) + ", and may hold secrets"
+                    : "was not kept, because it exceeds " + MEBIBYTES_MAX
+                            + " MiB when compressed; --leave-running keeps the containers";
+        } catch (IOException | RuntimeException e) {
+            return "could not be kept: " + e.getMessage();
+        }
+    }
+
+    /** Returns false if the archive is too large. */
+    private boolean copy(Cluster cluster, Node node, Path file) throws IOException {
+        // The last attempt to start may still be changing the files.
+        Await.until(
+                clock,
+                EXIT_TIMEOUT,
+                Duration.ofMillis(100),
+                () -> system.process(node).isEmpty());
+        long bytesMax = (long) MEBIBYTES_MAX << 20;
+        Optional<InputStream> exported =
+                cluster instanceof HasContainerData containers ? containers.exportData(node) : Optional.empty();
+        if (exported.isPresent()) {
+            long deadline = clock.nanos() + COPY_TIMEOUT.toNanos();
+            try (InputStream tar = exported.get();
+                    OutputStream out = new GZIPOutputStream(Files.newOutputStream(file), 1 << 16)) {
+                for (byte[] part = tar.readNBytes(1 << 20);
+                        part.length > 0 && Files.size(file) <= bytesMax;
+                        part = tar.readNBytes(1 << 20)) {
+                    if (clock.nanos() > deadline) {
+                        throw new IOException("the copy did not finish within " + COPY_TIMEOUT.toSeconds() + " s");
+                    }
+                    out.write(part);
+                }
+            }
+            return Files.size(file) <= bytesMax;
+        }
+        String directory =
+                system instanceof HasDisk disk ? disk.dataDirectory() : ((HasBackups) system).dataDirectory();
+        String script =
+                "set -o pipefail; tar -C \"$1\" --numeric-owner --xattrs --exclude=.faultline-probe -c . | gzip -1 | head -c $2 > $3";
+        Shell.Result packed = node.shell()
+                .exec(
+                        COPY_TIMEOUT,
+                        List.of(
+                                "bash",
+                                "-c",
+                                script,
+                                "packing the data",
+                                directory,
+                                Long.toString(bytesMax + 1),
+                                ON_NODE));
+        if (Long.parseLong(node.shell().exec("stat", "-c", "%s", ON_NODE).orThrow()) > bytesMax) {
+            return false;
+        }
+        packed.orThrow();
+        node.shell().download(ON_NODE, file);
+        return true;
+    }
+}

@@ -1,0 +1,174 @@
+package dev.faultline.harness.run.internal.crashimages;
+
+import dev.faultline.harness.time.Dice;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Lists the crash images of a recording, after Pillai et al., "All File Systems Are Not Created Equal" (OSDI 2014). Each change gives the
+ * images in which it is the last one, whole or torn. Each sync gives those with no pending change, with each alone and with all but each.
+ */
+final class ImageEnumerator {
+    /** A change that stays pending is varied at the sync that ends this, and before that only while it is among so many latest ones. */
+    private static final int LATEST_PENDING = 16;
+
+    private static final String AT_HELD_SYNC = "none at a held sync ";
+    private static final String AT_SYNC = "none at a sync ";
+    private static final String AT_END = "none at the end ";
+
+    private final DiskRecording disk;
+    private final Collection<String> shapes;
+    private final List<String> patterns;
+    private final Map<String, List<Candidate>> alike = new LinkedHashMap<>();
+
+    /** What an image counts for in the coverage. */
+    record Subject(String call, String file, String shape) {}
+
+    /** @param pattern equal for images that are alike */
+    record Candidate(Subject subject, String pattern, Supplier<CrashImage> image) {}
+
+    /** @param shapes torn and reorder add to the images that only lose the latest changes */
+    ImageEnumerator(DiskRecording disk, Collection<String> shapes) {
+        this.disk = disk;
+        this.shapes = shapes;
+        this.patterns = disk.changes.stream().map(FileChange::pattern).toList();
+        TreeSet<Integer> pending = new TreeSet<>();
+        Map<Integer, List<Integer>> bySync = new HashMap<>();
+        for (int sync = 1; sync <= disk.lastSync(); sync++) {
+            for (int change = disk.syncs.get(sync - 1).position();
+                    change < disk.syncs.get(sync).position();
+                    change++) {
+                pending.add(change);
+                bySync.computeIfAbsent(disk.durableBy(change), any -> new ArrayList<>())
+                        .add(change);
+                addEndingWith(change, sync);
+            }
+            List<Integer> synced = bySync.getOrDefault(sync, List.of());
+            // A sync that makes nothing durable allows no image that the next one does not.
+            if (!synced.isEmpty() || sync == disk.lastSync()) {
+                Set<Integer> varied = new TreeSet<>(synced);
+                pending.descendingSet().stream().limit(LATEST_PENDING).forEach(varied::add);
+                addAtSync(sync, varied, sync < disk.lastSync() && isRestOfWrite(synced.get(0), sync) ? "torn" : "lose");
+            }
+            synced.forEach(pending::remove);
+        }
+    }
+
+    private void addEndingWith(int index, int sync) {
+        FileChange change = disk.changes.get(index);
+        String after = " after " + (index == 0 ? "" : patterns.get(index - 1));
+        add(
+                index,
+                disk.isWithinWrite(index + 1) ? "torn" : "lose",
+                "last" + after,
+                () -> durable(sync).withAllBefore(index + 1));
+        long first = (change.from() / FileChange.SECTOR + 1) * FileChange.SECTOR;
+        for (long at = first; at < change.to(); at += FileChange.SECTOR) {
+            long end = at;
+            add(index, "torn", "torn" + after, () -> durable(sync).tearing(index, end));
+        }
+        if (change.appends()) {
+            add(index, "reorder", "zeros" + after, () -> durable(sync).tearing(index, change.from()));
+        }
+    }
+
+    private boolean isRestOfWrite(int change, int sync) {
+        return disk.isWithinWrite(change) && disk.durableBy(change - 1) < sync;
+    }
+
+    /** @param shape that of the image without any pending change */
+    private void addAtSync(int sync, Set<Integer> varied, String shape) {
+        String file = FileChange.withoutNumbers(disk.syncs.get(sync).file());
+        String among = " at " + file
+                + varied.stream().map(patterns::get).distinct().sorted().toList();
+        if (allows(shape)) {
+            String variant =
+                    sync == disk.lastSync() ? AT_END : disk.syncs.get(sync).held() ? AT_HELD_SYNC : AT_SYNC;
+            add(
+                    variant + shape + among,
+                    () -> new Subject("sync", file.isEmpty() ? "." : file, shape),
+                    () -> durable(sync));
+        }
+        if (varied.size() > 1) {
+            for (int change : varied) {
+                add(change, "reorder", "alone" + among, () -> durable(sync).with(List.of(change)));
+                add(change, "reorder", "all but" + among, () -> durable(sync).withAllBut(change));
+            }
+        }
+    }
+
+    private boolean allows(String shape) {
+        return shape.equals("lose") || shapes.contains(shape);
+    }
+
+    private CrashImage durable(int sync) {
+        return CrashImage.durable(disk, sync);
+    }
+
+    private void add(int index, String shape, String variant, Supplier<CrashImage> image) {
+        if (allows(shape)) {
+            FileChange change = disk.changes.get(index);
+            // Headers usually lie in the first page.
+            String pattern = shape + " " + patterns.get(index) + (change.page() == 0 ? " first page " : " ") + variant;
+            add(pattern, () -> new Subject(change.call(), FileChange.withoutNumbers(change.file()), shape), image);
+        }
+    }
+
+    /** Candidates that are alike share their strings, because there may be a million. */
+    private void add(String pattern, Supplier<Subject> subject, Supplier<CrashImage> image) {
+        List<Candidate> others = alike.computeIfAbsent(pattern, any -> new ArrayList<>());
+        others.add(
+                others.isEmpty()
+                        ? new Candidate(subject.get(), pattern, image)
+                        : new Candidate(others.get(0).subject, others.get(0).pattern, image));
+    }
+
+    /**
+     * The plainest power failures come first, so that even a short check finds a write that is acknowledged before its sync. Then the
+     * subjects take turns, and so do the patterns of each, the rarest first. Two candidates may give the same image.
+     */
+    List<Candidate> inOrder(Dice dice) {
+        Map<Subject, List<List<Candidate>>> bySubject = alike.values().stream()
+                .map(dice::shuffled)
+                .collect(Collectors.groupingBy(some -> some.get(0).subject, LinkedHashMap::new, Collectors.toList()));
+        Set<Candidate> order = new LinkedHashSet<>();
+        for (String variant : List.of(AT_HELD_SYNC, AT_END, AT_SYNC)) {
+            alike.values().stream()
+                    .filter(some -> some.get(0).pattern.startsWith(variant))
+                    .max(Comparator.comparingInt(List::size))
+                    .ifPresent(commonest -> order.add(commonest.get(commonest.size() / 2)));
+        }
+        order.addAll(inTurns(
+                bySubject.values().stream().map(ImageEnumerator::inTurns).toList()));
+        return List.copyOf(order);
+    }
+
+    private static List<Candidate> inTurns(List<List<Candidate>> groups) {
+        Deque<Iterator<Candidate>> turns = groups.stream()
+                .sorted(Comparator.comparingInt(List::size))
+                .map(List::iterator)
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        List<Candidate> all = new ArrayList<>();
+        while (!turns.isEmpty()) {
+            Iterator<Candidate> group = turns.remove();
+            all.add(group.next());
+            if (group.hasNext()) {
+                turns.add(group);
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,276 @@
+package dev.faultline.harness.run.internal.lifecycle;
+
+import static dev.faultline.harness.generator.Generators.onClients;
+import static dev.faultline.harness.generator.Generators.onFaults;
+import static dev.faultline.harness.generator.Generators.once;
+import static dev.faultline.harness.generator.Generators.phases;
+import static dev.faultline.harness.generator.Generators.then;
+import static dev.faultline.harness.generator.Generators.together;
+
+import dev.faultline.harness.client.Workload.Shape;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.fault.Planned;
+import dev.faultline.harness.generator.Context;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.generator.Next;
+import dev.faultline.harness.operation.Operation;
+import dev.faultline.harness.option.Amounts;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.Recorder;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.asked.ScriptedWorkload;
+import dev.faultline.harness.run.fault.EvidenceWaits;
+import dev.faultline.harness.run.fault.FaultProcess;
+import dev.faultline.harness.run.fault.MissingFaultExtension;
+import dev.faultline.harness.run.internal.closing.ClosingLoad;
+import dev.faultline.harness.run.internal.closing.PostHealOperationCounter;
+import dev.faultline.harness.run.internal.closing.RecoveryTally;
+import dev.faultline.harness.run.internal.legacy.HalfShareRecoveryTally;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
+import dev.faultline.harness.run.internal.legacy.SteadyStateTally;
+import dev.faultline.harness.run.internal.settings.ExtendLoadOption;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.steady.AdaptiveRate;
+import dev.faultline.harness.run.internal.steady.LoadEvidenceMonitor;
+import dev.faultline.harness.run.internal.steady.SteadyStateDetector;
+import dev.faultline.harness.run.internal.steady.TimingDecisionLog;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
+import dev.faultline.harness.time.internal.CpuLoadMeter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Times a run by evidence instead of the clock. {@link EvidenceWaits} lengthen the load for a steady state and for
+ * failovers, a {@link MissingFaultExtension} for missing faults, and a {@link ClosingLoad} until the system is seen to serve again.
+ */
+final class AdaptiveLoadDuration {
+    /** A request that hangs is counted as failed this long after its timeout at the latest. */
+    private static final Duration COUNT_GRACE = Duration.ofSeconds(2);
+
+    private static final Duration LONG_WARM_UP = Duration.ofSeconds(3);
+
+    private final Test test;
+    private final FaultProcess faults;
+    private final Progress progress;
+    private final Generator operations;
+    private final TimingDecisionLog decisions;
+    private final boolean replayable;
+    private final @Nullable MissingFaultExtension extension;
+    private final @Nullable ClosingLoad closing;
+    private final @Nullable AdaptiveRate rate;
+    private final @Nullable LoadEvidenceMonitor watch;
+    private final @Nullable EvidenceWaits waits;
+    private boolean warmUpAnnounced;
+
+    /** @param driven whether a driver decides on the load and the faults, as in a capacity drill */
+    AdaptiveLoadDuration(Test test, Cluster cluster, FaultProcess faults, Progress progress, boolean driven) {
+        this.test = test;
+        this.faults = faults;
+        this.progress = progress;
+        decisions = new TimingDecisionLog(test.settings().get(Setting.DECISIONS));
+        replayable = cluster.virtualTime().isPresent();
+        Generator all = test.workload().operations(test.clientShape(), test.options());
+        boolean fixed = driven
+                || test.plan().wantsAll()
+                || test.workload() instanceof ScriptedWorkload<?>
+                || !ReleaseBehavior.of(test.options()).extendsLoad();
+        boolean random = test.plan().faults().stream().anyMatch(Planned.class::isInstance);
+        boolean missingKinds = random && ExtendLoadOption.isOn(test.options().all());
+        extension = !fixed && (missingKinds || test.settings().get(Setting.FINAL_RESTART))
+                ? faults.extension(test.shape().timeLimit(), missingKinds, this::announce)
+                : null;
+        LoadWaitPolicy rules = new LoadWaitPolicy(test, cluster);
+        boolean measures = !fixed && ReleaseBehavior.of(test.options()).waitsForEvidence();
+        int nodes = rules.isRouted() ? 1 : test.clientShape().nodes();
+        rate = measures && rules.mayLowerRate()
+                ? new AdaptiveRate(
+                        test.shape().rate(),
+                        CpuLoadMeter::busyShare,
+                        lower -> progress.note("this machine is saturated, so the rate is lowered to "
+                                + Amounts.plain(lower) + " op/s"))
+                : null;
+        watch = measures
+                ? new LoadEvidenceMonitor(
+                        test.workload(),
+                        new SteadyStateDetector(rules.toleratedErrors(), test.recoveryTime(), nodes),
+                        rules.isRouted(),
+                        rate)
+                : null;
+        waits = watch == null ? null : faults.waitFor(watch, rules.waits(), decisions);
+        // Clients that remove members change which requests can be served, so no earlier share applies.
+        closing = fixed || test.workload().changesMembers() ? null : closingLoad(all, nodes, rules);
+        operations = closing == null ? all : closing.operations();
+        ClosingLoad load = closing;
+        if (load != null) {
+            Duration timeout = test.opTimeout().plus(COUNT_GRACE);
+            faults.restartsOnlyIf((now, waited) ->
+                    decisions.decide("final restart may begin", now, load.isServed(waited.compareTo(timeout) < 0)));
+        }
+    }
+
+    private ClosingLoad closingLoad(Generator all, int nodes, LoadWaitPolicy rules) {
+        Set<String> answers = test.workload().answers();
+        RecoveryTally tally = watch == null
+                ? new HalfShareRecoveryTally(answers, test.recoveryTime())
+                : ReleaseBehavior.of(test.options()).testsEachNode()
+                        ? new PostHealOperationCounter(watch, answers, test.recoveryTime(), nodes, faults::harmedNodes)
+                        : new SteadyStateTally(watch, answers, test.recoveryTime(), nodes, faults::harmedNodes);
+        return new ClosingLoad(
+                tally,
+                decisions,
+                all,
+                test.clientShape(),
+                () -> rate == null ? test.shape().pacing().first() : rate.rate(),
+                rules.fastClosingRate(),
+                faults.times(),
+                test.recoveryTime());
+    }
+
+    /** Null if the rate must not be lowered. */
+    @Nullable
+    AdaptiveRate rate() {
+        return rate;
+    }
+
+    private void announce(List<String> missing) {
+        Duration limit = test.shape().timeLimit();
+        if (missing.stream().allMatch(word -> word.startsWith(LoadWaitsRecord.FINAL_RESTART))) {
+            progress.step("extended", "the load goes on for the final restart", limit.toMillis());
+            return;
+        }
+        progress.step("extended", "the time limit is reached before " + String.join(", ", missing), limit.toMillis());
+        progress.note("the load goes on for the missing faults, for at most " + Amounts.plain(limit.toMillis() / 1000.0)
+                + " s more");
+    }
+
+    /** Says once why no fault comes. */
+    void announceLongWarmUp(long now) {
+        if (!warmUpAnnounced
+                && watch != null
+                && !watch.steady().hasEnded()
+                && faults.planClock().delay(now) > LONG_WARM_UP.toNanos()) {
+            warmUpAnnounced = true;
+            progress.note("clients are not served steadily yet, so the warm-up goes on, for at most "
+                    + Amounts.plain(test.recoveryTime().toMillis() / 1000.0) + " s");
+        }
+    }
+
+    /** When the load ends at the latest, as far as that is known now. */
+    Duration latest(long now) {
+        return (extension == null ? test.shape().timeLimit() : extension.latest())
+                .plusNanos(faults.planClock().delay(now));
+    }
+
+    /** The workload's operations, from which the load must be made. */
+    Generator operations() {
+        return operations;
+    }
+
+    /** The workload's operations in bursts around the faults. */
+    Generator operationsInBursts() {
+        return faults.inBursts(operations, test.clientShape().rate());
+    }
+
+    /** The whole run. */
+    Generator run(PacedLoad load) {
+        if (extension == null && closing == null && waits == null) {
+            return PhaseComposer.of(test, load, faults);
+        }
+        Duration limit = test.shape().timeLimit();
+        MissingFaultExtension extended = extension;
+        Generator limited = faults.limit(
+                load.operations(),
+                limit,
+                now -> extended != null
+                        && extended.needsLoad(now - faults.planClock().delay(now)));
+        Generator planned = faults.operations(limit);
+        Generator steps = extended == null
+                ? planned
+                : then(planned, waits == null ? extended.operations() : waits.around(extended.operations()));
+        return FinalReadRounds.ending(
+                test,
+                this::sent,
+                last -> phases(together(onClients(limited), onFaults(steps)), this::recover, onClients(last)));
+    }
+
+    /** The wait for recovery, with a closing load if the load so far does not show that the system serves. */
+    private Next recover(Context context) {
+        Generator recover = onFaults(once(new Operation(PhaseComposer.RECOVER, null)));
+        if (watch != null) {
+            watch.steady().end(context.now());
+        }
+        ClosingLoad load = closing;
+        List<String> awaited = load == null ? List.of() : load.awaited(context.onClients());
+        if (load == null || !decisions.decide("closing load is needed", context.now(), !awaited.isEmpty())) {
+            return recover.next(context);
+        }
+        Generator closes = clients -> {
+            if (!faults.isRecovered()) {
+                return Next.DONE;
+            }
+            progress.details()
+                    .step(
+                            "extended",
+                            "the load goes on until these operations are served again: " + String.join(", ", awaited),
+                            clients.now() / 1_000_000);
+            return load.start(clients.now()).next(clients);
+        };
+        return phases(onFaults(once(new Operation(LoadWaitsRecord.RESUME, null))), onClients(closes), recover)
+                .next(context);
+    }
+
+    /** Workloads derive from the rate and the time limit which keys to read, so the limit must cover the added load. */
+    private Shape sent() {
+        Shape shape = test.clientShape();
+        Long extendedTo = extendedTo();
+        Duration time = extendedTo == null ? shape.timeLimit() : Duration.ofNanos(extendedTo);
+        long closingSeconds = closing == null ? 0 : (long) Math.ceil((double) closing.sent() / shape.rate());
+        return new Shape(
+                shape.nodes(), shape.clients(), shape.rate(), time.plusSeconds(closingSeconds), shape.pacing());
+    }
+
+    /** When the load ended; null if that was at its time limit. */
+    private @Nullable Long extendedTo() {
+        Long forFaults = extension == null ? null : extension.extendedTo();
+        long limit = test.shape().timeLimit().toNanos();
+        long end = Math.max(
+                (forFaults == null ? limit : forFaults) + faults.planClock().waited(),
+                waits == null ? 0 : waits.overtime());
+        return forFaults == null && end == limit ? null : end;
+    }
+
+    /** A recorder that counts the load before it passes everything on. */
+    Recorder counting(IntFunction<String> nodeOf, Recorder next) {
+        return watch == null && closing == null
+                ? next
+                : new LoadObservingRecorder(
+                        watch, closing, faults.times(), test.workload().servedLocally(), nodeOf, next);
+    }
+
+    /** @param stopped whether the run was stopped early, so that it had no time for its faults */
+    void store(RunFolder folder, boolean stopped) {
+        if (extension == null && closing == null && waits == null) {
+            return;
+        }
+        LoadWaitsRecord load = new LoadWaitsRecord(
+                extendedTo(),
+                extension == null || stopped ? List.of() : extension.missing(),
+                closing == null || stopped ? null : closing.kinds(),
+                watch == null ? List.of() : watch.steady().unhealthy(),
+                faults.planClock().waits(),
+                waits == null ? Map.of() : waits.failovers(),
+                rate == null || rate.rate() == test.shape().rate() ? null : rate.rate(),
+                replayable ? decisions.decisions() : List.of());
+        load.write(folder);
+        if (load.loweredRate() != null) {
+            Json.write(folder.test(), load.withChosenRate(Json.read(folder.test(), TestRecord.class)));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.faultline.harness.run.internal.lifecycle;
+
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.history.ProcessId;
+import dev.faultline.harness.generator.Context;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.run.Recorder;
+import dev.faultline.harness.run.fault.FaultTimes;
+import dev.faultline.harness.run.internal.closing.ClosingLoad;
+import dev.faultline.harness.run.internal.steady.LoadEvidenceMonitor;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A recorder that reports the load to the watch and the closing load, and forwards every event.
+ *
+ * @param servedLocally the functions whose success does not show that the cluster serves
+ * @param nodeOf the node of a thread's latest invocation
+ */
+record LoadObservingRecorder(
+        @Nullable LoadEvidenceMonitor watch,
+        @Nullable ClosingLoad closing,
+        FaultTimes faults,
+        Set<String> servedLocally,
+        IntFunction<String> nodeOf,
+        Recorder next)
+        implements Recorder {
+    @Override
+    public void invoked(Invocation invocation) {
+        if (counts(invocation)) {
+            if (watch != null) {
+                watch.invoked(invocation, nodeOf.apply(invocation.thread()));
+            }
+            if (closing != null) {
+                closing.countInvocation(invocation.thread());
+            }
+        } else if (closing != null
+                && invocation.thread() == Context.FAULTS
+                && invocation.function().equals(PhaseComposer.RECOVER)) {
+            closing.end();
+        }
+        next.invoked(invocation);
+    }
+
+    private boolean counts(Invocation invocation) {
+        return invocation.thread() != Context.FAULTS && !servedLocally.contains(invocation.function());
+    }
+
+    @Override
+    public void completed(Invocation invocation, long nanos, Completion completion) {
+        if (watch != null && invocation.thread() != Context.FAULTS) {
+            watch.replied(invocation.thread(), nanos, completion);
+        }
+        if (counts(invocation)) {
+            Operation operation = new Operation(
+                    ProcessId.client(invocation.process()),
+                    invocation.function(),
+                    invocation.value(),
+                    null,
+                    Outcome.valueOf(completion.outcome().name()),
+                    0,
+                    1,
+                    invocation.nanos(),
+                    nanos,
+                    nodeOf.apply(invocation.thread()),
+                    completion.error());
+            if (watch != null) {
+                watch.completed(operation, faults.firstBegan().isEmpty());
+            }
+            if (closing != null) {
+                closing.countCompletion(invocation.thread(), operation);
+            }
+        }
+        next.completed(invocation, nanos, completion);
+    }
+
+    @Override
+    public void flush() {
+        next.flush();
+    }
+}

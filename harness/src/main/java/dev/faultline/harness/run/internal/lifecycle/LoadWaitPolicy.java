@@ -1,0 +1,77 @@
+package dev.faultline.harness.run.internal.lifecycle;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.internal.OutlivesRun;
+import dev.faultline.harness.generator.Pacing;
+import dev.faultline.harness.objective.Figure;
+import dev.faultline.harness.option.internal.WaitForFailover;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.fault.EvidenceWaits;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
+import dev.faultline.harness.run.internal.routing.RoutingMode;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.system.HasLeader;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides from a test's settings what its run may measure and wait for, and what must stay as it was planned. */
+record LoadWaitPolicy(Test test, Cluster cluster) {
+    /** The share of one kind of request that may fail on a healthy system; 1 if the test overloads it on purpose. */
+    double toleratedErrors() {
+        Pacing pacing = test.shape().pacing();
+        boolean seeksLimit = test.objectives().stream()
+                .anyMatch(objective -> objective.figure().equals(Optional.of(Figure.THROUGHPUT)));
+        // Clients that remove members make requests fail on purpose too.
+        boolean overloads =
+                test.workload().changesMembers() || !pacing.isConstant() || (pacing.openLoop() && seeksLimit);
+        return overloads && !test.settings().has(Setting.MAX_ERRORS)
+                ? 1
+                : test.settings().get(Setting.MAX_ERRORS) / 100.0;
+    }
+
+    /** A lower rate would change a seed's result, and could hide the regression that an objective or a baseline looks for. */
+    boolean mayLowerRate() {
+        return cluster.virtualTime().isEmpty()
+                && !test.settings().has(Setting.RATE)
+                && test.shape().pacing().equals(test.settings().get(Setting.RATE))
+                && test.objectives().isEmpty();
+    }
+
+    /** The rate that the closing load may reach for a moment. With 0, it keeps the rate at which the load began. */
+    double fastClosingRate() {
+        Pacing pacing = test.shape().pacing();
+        if (ReleaseBehavior.of(test.options()).keepsRateInClosingLoad()) {
+            return pacing.isConstant() ? 0 : pacing.peak();
+        }
+        return pacing.isConstant() && test.system().usualRate().isPresent() ? 0 : Double.POSITIVE_INFINITY;
+    }
+
+    /** Whether the clients see the system as one node. Balanced clients return to their own node once it is ready. */
+    boolean isRouted() {
+        RoutingMode routing = RoutingMode.of(test.system(), test.workload(), test.options());
+        return ReleaseBehavior.of(test.options()).testsEachNode()
+                ? routing == RoutingMode.PRIMARY
+                : routing != RoutingMode.PINNED;
+    }
+
+    EvidenceWaits.Rules waits() {
+        TestSettings settings = test.settings();
+        boolean scheduled = settings.has(Setting.SCHEDULE);
+        boolean keepsTimes = settings.has(Setting.FAULT_HOLD)
+                || test.safetyOnly()
+                || test.workload().changesMembers()
+                || !WaitForFailover.isOn(test.options())
+                || (cluster instanceof OutlivesRun nodes && nodes.attached());
+        return new EvidenceWaits.Rules(
+                !scheduled,
+                !keepsTimes,
+                !keepsTimes
+                        && !scheduled
+                        && Stream.of(Setting.FAULT_INTERVAL, Setting.RAPID, Setting.TRAP, Setting.FINAL_RESTART)
+                                .allMatch(settings::isDefault),
+                test.system() instanceof HasLeader
+                        || test.system().usualFaultHold().isPresent(),
+                test.recoveryTime());
+    }
+}

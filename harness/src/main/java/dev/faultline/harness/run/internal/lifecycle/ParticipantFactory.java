@@ -1,0 +1,99 @@
+package dev.faultline.harness.run.internal.lifecycle;
+
+import dev.faultline.harness.cluster.Capability;
+import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.disk.DiskFault;
+import dev.faultline.harness.fault.internal.tier.TierFaultCatalog;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.RunParticipant;
+import dev.faultline.harness.run.internal.assertions.AssertionRecorder;
+import dev.faultline.harness.run.internal.assertions.AssertionSettings;
+import dev.faultline.harness.run.internal.balancing.HttpRequestCounter;
+import dev.faultline.harness.run.internal.balancing.SilentMemberProber;
+import dev.faultline.harness.run.internal.capture.FailedNodeDataCapture;
+import dev.faultline.harness.run.internal.capture.PacketCapture;
+import dev.faultline.harness.run.internal.checks.CheckRunner;
+import dev.faultline.harness.run.internal.checks.NodeCheckRecorder;
+import dev.faultline.harness.run.internal.crashimages.CrashImageDrill;
+import dev.faultline.harness.run.internal.monitoring.PrometheusMonitor;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.system.Monitoring;
+import dev.faultline.harness.system.internal.ServesOneApplication;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the drills and measurements of a run. The order of the list is the order of the calls in every stage. */
+public final class ParticipantFactory {
+    private ParticipantFactory() {}
+
+    /** The participants that the test needs. They may build images here. */
+    public static List<RunParticipant> of(RunContext run, boolean leaveRunning) {
+        Test test = run.test;
+        List<RunParticipant> all = new ArrayList<>();
+        test.settings().find(Setting.BACKUP_AT).ifPresent(at -> all.add(new BackupDrill(run, at)));
+        Optional<AssertionRecorder> assertions = test.system() instanceof AssertionSettings.Source source
+                ? Optional.of(new AssertionRecorder(source.assertions(), run.folder))
+                : Optional.empty();
+        assertions.ifPresent(all::add);
+        all.add(new NodeCheckRecorder(run.folder));
+        if (test.capture()) {
+            all.add(new PacketCapture(run.folder, run.clock, run.progress::note));
+        }
+        if (DiskFault.in(test.plan()) && !run.provider.offers(Capability.VIRTUAL_TIME)) {
+            all.add(new CrashPointRecorder(run));
+        }
+        all.add(new TierProxies(test));
+        HttpRequestCounter requests = new HttpRequestCounter(run.folder, run.clock, run.progress::note);
+        if (run.provider.offers(Capability.LOCAL_CONTAINERS)) {
+            all.add(new FailedNodeDataCapture(test.system(), run.folder, run.clock));
+            all.add(requests);
+        }
+        if (test.system() instanceof ServesOneApplication) {
+            all.add(new PacketCounter(run.folder, run::isStopped));
+        }
+        all.add(new TierHealthChecks(test));
+        if (!test.monitoring().equals(Monitoring.NONE)) {
+            all.add(new PrometheusMonitor(test, run.provider, run.folder, run.progress, run::isStopped));
+        }
+        CheckRunner checks = new CheckRunner(
+                test, run.folder, run.progress, run::isStopped, name -> LiveHistoryCheck.stopAtCheck(run, name));
+        all.addAll(checks.participants(leaveRunning));
+        if (test.settings().has(Setting.CRASH_IMAGES)) {
+            all.add(new CrashImageDrill(test, run.connections, run.folder, run.progress, run::isStopped));
+        }
+        // The probes come last, because a repeated write must not reach any check, log or assertion.
+        if (all.contains(requests)) {
+            all.add(new SilentMemberProber(test, requests, run.folder, run.progress, run::isStopped, cluster -> {
+                assertions.ifPresent(recorder -> recorder.beforeTearDown(cluster));
+                LogCollection.collect(test.system(), cluster, run.logs);
+                run.logs = new RunFolder(run.folder.path().resolve("probes"));
+            }));
+        }
+        return all;
+    }
+
+    /** Installs the programs and proxies that the planned faults between tiers need. */
+    private record TierProxies(Test test) implements RunParticipant {
+        @Override
+        public Provider equip(Provider provider) {
+            return TierFaultCatalog.equip(
+                    provider, test.plan(), test.system(), test.shape().nodes());
+        }
+
+        @Override
+        public void beforeStart(Field field) {
+            TierFaultCatalog.prepare(field, test.plan());
+        }
+    }
+
+    /** Learns to recognize health checks, which the faults between tiers must not count as requests. */
+    private record TierHealthChecks(Test test) implements RunParticipant {
+        @Override
+        public void afterStart(Field field) {
+            TierFaultCatalog.learnHealthChecks(field, test.plan());
+        }
+    }
+}

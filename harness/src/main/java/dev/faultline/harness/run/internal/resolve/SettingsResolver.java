@@ -1,0 +1,175 @@
+package dev.faultline.harness.run.internal.resolve;
+
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Capability;
+import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
+import dev.faultline.harness.generator.Pacing;
+import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.objective.Objective;
+import dev.faultline.harness.option.Options;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.Version;
+import dev.faultline.harness.run.asked.ScriptedOperationsFile;
+import dev.faultline.harness.run.internal.backup.BackupOptionValidator;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
+import dev.faultline.harness.run.internal.monitoring.MonitoringOptions;
+import dev.faultline.harness.run.internal.resolve.FaultPlanner.Chosen;
+import dev.faultline.harness.run.internal.routing.RoutingMode;
+import dev.faultline.harness.run.internal.settings.InitialNodeNames;
+import dev.faultline.harness.run.internal.settings.SecretOptions;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.system.Monitoring;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Seed;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+
+/**
+ * Validates the settings of a test, and completes them with the defaults of its system.
+ *
+ * @param eachFaultOnce whether the test injects every shape of each fault once, instead of a mix
+ */
+public record SettingsResolver(
+        SystemUnderTest system,
+        Workload<?> workload,
+        TestSettings settings,
+        ProviderSupport provider,
+        boolean eachFaultOnce) {
+
+    public SettingsResolver {
+        settings = settings.orElse(statedBy(system, settings));
+        if (ProvokedTrap.areIn(settings.get(Setting.TRAP))) {
+            settings = settings.with(Setting.RAPID, true).with(Setting.SAFETY_ONLY, true);
+        }
+    }
+
+    /** The system's own defaults. */
+    private static TestSettings statedBy(SystemUnderTest system, TestSettings given) {
+        if (!ReleaseBehavior.of(given.get(Setting.OPTIONS)).usesSystemDefaults()) {
+            return TestSettings.DEFAULTS;
+        }
+        OptionalDouble rate = system.usualRate();
+        return TestSettings.DEFAULTS
+                .with(Setting.RATE, rate.isPresent() ? Pacing.constant(rate.getAsDouble()) : null)
+                .with(Setting.OP_TIMEOUT, system.usualOpTimeout().orElse(null))
+                .with(Setting.RECOVERY_TIME, system.usualRecoveryTime().orElse(null));
+    }
+
+    /**
+     * The test for one seed.
+     *
+     * @param commandOf turns the words of Faultline's own command into the command that repeats the test
+     * @throws IllegalArgumentException with one line that names the option and what is allowed
+     */
+    public Test resolve(Seed seed, CommandPrinter printer, Function<List<String>, String> commandOf) {
+        if (!workload.canBeTriedOn(system)) {
+            throw new IllegalArgumentException("--workload: " + workload.name() + " does not run on " + system.name());
+        }
+        TimeoutScaling.requireValid(System.getenv());
+        SettingChecks.nodes(nodes(), system);
+        Pacing pacing = settings.pacing();
+        SettingChecks.rate(pacing);
+        if (settings.get(Setting.CAPTURE) && !provider.offers(Capability.LOCAL_CONTAINERS)) {
+            throw new IllegalArgumentException("--capture: needs provider docker, not " + provider.name());
+        }
+        FaultPlanner planner = new FaultPlanner(settings, system, nodes(), provider);
+        Chosen faults = eachFaultOnce ? planner.eachOnce(seed.fork("faults")) : planner.plan(seed.fork("faults"));
+        Duration time =
+                eachFaultOnce ? faults.plan().timeNeeded(FaultPlanner.RECOVERY_TIME) : settings.get(Setting.TIME_LIMIT);
+        int clients = SettingChecks.clients(concurrency(), InitialNodeNames.entryCount(system, nodes()), workload);
+        Workload<?> load = settings.has(Setting.SCHEDULE) ? scheduledLoad(clients) : workload;
+        List<Objective> objectives = SettingChecks.objectives(settings.get(Setting.OBJECTIVES));
+        SettingChecks.drills(objectives, pacing.openLoop(), settings.has(Setting.BACKUP_AT));
+        settings.find(Setting.BACKUP_AT)
+                .ifPresent(at -> BackupOptionValidator.validate(
+                        at, time, provider.name(), provider::offers, system, load, faults.plan()));
+        CrashImageOptionCheck.validate(this, load, nodes(), faults.plan());
+        Options options = options();
+        Workload.Shape shape = new Workload.Shape(nodes(), clients, pacing.mean(time), time, pacing);
+        checkSingleValues();
+        Monitoring monitoring = new MonitoringOptions(settings.monitoring())
+                .resolve(system, nodes(), provider.name(), provider::offers, faults.kinds(), objectives);
+        List<String> words = printer.words(this, seed);
+        String command = commandOf.apply(words);
+        return new Test(
+                system,
+                load,
+                options,
+                shape,
+                faults.kinds(),
+                faults.plan(),
+                seed,
+                Version.number(),
+                new SecretOptions(system).variables(command).around(command),
+                words,
+                objectives,
+                settings.withMonitoring(monitoring));
+    }
+
+    private void checkSingleValues() {
+        for (Setting<Duration> time : Setting.positiveTimes()) {
+            settings.find(time).ifPresent(value -> SettingChecks.time(time.name(), value));
+        }
+        settings.find(Setting.LATENCY).ifPresent(mean -> SettingChecks.latency(mean, provider));
+        settings.find(Setting.EXPECT).ifPresent(SettingChecks::verdict);
+    }
+
+    /** The settings that a command must state to repeat the test, with variables in place of secrets. */
+    TestSettings inCommand() {
+        boolean defaultCount = defaultClients().isDefault() && concurrency().equals(DefaultClientCount.DEFAULT);
+        TestSettings all = settings.with(
+                        Setting.NODES, nodes() == system.nodes().preset() ? null : nodes())
+                .with(Setting.CONCURRENCY, defaultCount ? null : concurrency())
+                .with(Setting.OPTIONS, new SecretOptions(system).inCommand(settings.get(Setting.OPTIONS)));
+        return all.without(Setting.all().stream()
+                .filter(setting -> isImplied(setting, all))
+                .toArray(Setting<?>[]::new));
+    }
+
+    /** Whether the command runs the same test without this setting. */
+    private boolean isImplied(Setting<?> setting, TestSettings all) {
+        if (statedBy(system, settings).has(setting)) {
+            // The command "faults" has no --recovery-time.
+            return eachFaultOnce && setting.equals(Setting.RECOVERY_TIME);
+        }
+        // Outside simulation, a run may lower an unstated rate, and HTTP clients hang up only at a stated timeout.
+        boolean mattersIfStated = setting.equals(Setting.RATE) || setting.equals(Setting.OP_TIMEOUT);
+        return all.isDefault(setting) && (!mattersIfStated || provider.offers(Capability.VIRTUAL_TIME));
+    }
+
+    private int nodes() {
+        return settings.find(Setting.NODES).orElseGet(() -> system.nodes().preset());
+    }
+
+    private String concurrency() {
+        return settings.find(Setting.CONCURRENCY)
+                .orElseGet(() -> defaultClients().concurrency());
+    }
+
+    private DefaultClientCount defaultClients() {
+        // Stored replays rely on the default of simulated runs, and the command "faults" has no --concurrency.
+        boolean fixed = eachFaultOnce || provider.offers(Capability.VIRTUAL_TIME);
+        return new DefaultClientCount(
+                workload, InitialNodeNames.entryCount(system, nodes()), settings.get(Setting.OPEN_LOOP), fixed);
+    }
+
+    private Options options() {
+        Options declared = SettingChecks.options(settings.get(Setting.OPTIONS), system, workload);
+        Options chosen = declared.withDefaults(workload.defaults(system, declared));
+        RoutingMode.of(system, workload, chosen).requireFits(system, workload, chosen, nodes());
+        return chosen;
+    }
+
+    private Workload<?> scheduledLoad(int clients) {
+        try {
+            return ScriptedOperationsFile.read(settings.get(Setting.SCHEDULE), clients)
+                    .<Workload<?>>map(script -> script.of(workload))
+                    .orElse(workload);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("--schedule: " + e.getMessage(), e);
+        }
+    }
+}

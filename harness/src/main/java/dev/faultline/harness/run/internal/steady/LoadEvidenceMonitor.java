@@ -1,0 +1,146 @@
+package dev.faultline.harness.run.internal.steady;
+
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.measure.history.ReplyCategory;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.store.internal.UnknownNodePlaceholder;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the clients' requests for the evidence that faults wait for. It runs on the scheduler's thread. */
+public final class LoadEvidenceMonitor {
+    /** How an operation ends if its client has not started or connected in time. */
+    private static final String NOT_CONNECTED = "not sent, no connection within";
+
+    /** A follower may never let its clients connect, so the first fault waits only this long for them. */
+    private static final long CONNECT_NANOS = 20_000_000_000L;
+
+    private final Set<String> reads;
+    private final Set<String> answers;
+    private final SteadyStateDetector steady;
+    private final boolean routed;
+    private final @Nullable AdaptiveRate rate;
+    private final BitSet starting = new BitSet();
+    private final BitSet started = new BitSet();
+
+    // By node, when the latest such request began.
+    private final Map<String, Long> succeeded = new HashMap<>();
+    private final Map<String, Long> writeSent = new HashMap<>();
+    private final Map<String, Long> writeAccepted = new HashMap<>();
+
+    /** The nodes of the writes that are under way, by thread. */
+    private final Map<Integer, String> openWrites = new HashMap<>();
+
+    /** What some nodes have done with the requests that began after some moment. */
+    public enum Service {
+        NOTHING,
+        /** Reads succeeded, and writes were sent but none succeeded. */
+        ONLY_READS,
+        /** Reads succeeded, and no client sent a write there. */
+        NO_WRITE_SENT,
+        /** A write succeeded, or any request of a workload without writes. */
+        WRITES
+    }
+
+    /**
+     * @param routed whether clients move between nodes
+     * @param rate null if the rate must not be lowered
+     */
+    public LoadEvidenceMonitor(
+            Workload<?> workload, SteadyStateDetector steady, boolean routed, @Nullable AdaptiveRate rate) {
+        this.reads = workload.reads();
+        this.answers = workload.answers();
+        this.steady = steady;
+        this.routed = routed;
+        this.rate = rate;
+    }
+
+    public SteadyStateDetector steady() {
+        return steady;
+    }
+
+    /** The node for which an operation counts. Clients that move between nodes see the system as one. */
+    public String nodeOf(Operation operation) {
+        return routed ? "" : String.valueOf(operation.node());
+    }
+
+    public void invoked(Invocation invocation, String node) {
+        if (writes(invocation.function(), invocation.value())) {
+            writeSent.put(node, invocation.nanos());
+            openWrites.put(invocation.thread(), node);
+        }
+    }
+
+    /** Notes that a client has ended an operation, even one that a node can serve without the cluster. */
+    public void replied(int thread, long now, Completion completion) {
+        openWrites.remove(thread);
+        if (steady.hasEnded()) {
+            return;
+        }
+        boolean connected = !String.valueOf(completion.error()).startsWith(NOT_CONNECTED);
+        started.set(thread, connected || started.get(thread));
+        starting.set(thread, !started.get(thread));
+        // A system that is still starting says nothing about the rate that the machine can take.
+        if (rate != null && !succeeded.isEmpty()) {
+            rate.completed(now);
+        }
+    }
+
+    /** Counts an operation that needs the cluster. */
+    public void completed(Operation operation, boolean beforeFaults) {
+        if (beforeFaults) {
+            boolean served = ReplyCategory.to(operation, answers).serves();
+            steady.add(RequestKind.of(operation), nodeOf(operation), served, String.valueOf(operation.error()));
+        } else {
+            steady.end(operation.completedAt());
+        }
+        if (operation.isOk()) {
+            String node = String.valueOf(operation.node());
+            succeeded.merge(node, operation.invokedAt(), Math::max);
+            if (writes(operation.function(), operation.argument())) {
+                writeAccepted.merge(node, operation.invokedAt(), Math::max);
+            }
+        }
+    }
+
+    private boolean writes(String function, @Nullable Object argument) {
+        // A dequeue that finds nothing succeeds without writing.
+        return !reads.contains(function) && !function.equals("dequeue") && !RequestKind.onlyReads(argument);
+    }
+
+    /** Whether the first fault may begin after it has waited this long. */
+    public boolean isWarm(long waitedNanos) {
+        return steady.hasWaitedEnough(waitedNanos, starting.isEmpty() || waitedNanos >= CONNECT_NANOS)
+                && (rate == null || rate.isSettled(waitedNanos));
+    }
+
+    /** The service of all nodes together. */
+    public Service service(long since) {
+        return service(succeeded.keySet(), since);
+    }
+
+    public Service service(Collection<String> known, long since) {
+        Collection<String> nodes = succeeded.containsKey(UnknownNodePlaceholder.NAME) ? succeeded.keySet() : known;
+        Predicate<Map<String, Long>> any =
+                latest -> nodes.stream().anyMatch(node -> latest.getOrDefault(node, -1L) >= since);
+        if (!any.test(succeeded)) {
+            return Service.NOTHING;
+        }
+        if (writeSent.isEmpty() || any.test(writeAccepted)) {
+            return Service.WRITES;
+        }
+        return any.test(writeSent) || isWriting(nodes) ? Service.ONLY_READS : Service.NO_WRITE_SENT;
+    }
+
+    /** Writers that hang in a long timeout send nothing new. */
+    private boolean isWriting(Collection<String> nodes) {
+        return nodes.stream().anyMatch(openWrites::containsValue);
+    }
+}

@@ -1,0 +1,47 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.fault.internal.trap.LostData;
+import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.store.FaultEffect;
+import dev.faultline.harness.store.FaultsRecord.Proof;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.CrashPoints;
+import dev.faultline.harness.store.internal.FailedStarts;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Linux does not pass {@code sync} and {@code syncfs} to Faultline's disk, so a system that relies on them looks like
+ * one that never syncs. This remark names that limit wherever it could explain the verdict.
+ */
+final class UnsupportedSyncCaveat {
+    private UnsupportedSyncCaveat() {}
+
+    static List<RuleResult.Remark> of(StoredRun run, Verdict verdict) {
+        if (verdict instanceof Valid || !run.behavior().explainsInDetail()) {
+            return List.of();
+        }
+        return run.faults().faults().stream().anyMatch(UnsupportedSyncCaveat::discardedChanges)
+                        || lostPowerInFirstStart(run)
+                ? List.of(new RuleResult.Remark(
+                        "Faultline's disk sees fsync, but not sync() or syncfs(): if the system relies"
+                                + " on those two, a real disk may have kept what the power failure discarded"))
+                : List.of();
+    }
+
+    /** A disk that ignores fsync would ignore the other calls too. */
+    private static boolean discardedChanges(Window fault) {
+        Proof proof = fault.proof();
+        return proof != null && !fault.has(FaultEffect.DAMAGES_DATA) && LostData.isIn(proof.measurements());
+    }
+
+    /** A run stores only the descriptions of these faults. */
+    private static boolean lostPowerInFirstStart(StoredRun run) {
+        return Stream.concat(
+                        CrashPoints.read(run.folder()).firstStart().stream(),
+                        FailedStarts.read(run.folder()).nodes().stream().map(FailedStarts.Failure::after))
+                .anyMatch(TrapEffect::describesPowerFailure);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.explain.internal.WitnessToEvidence;
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.linear.LinearizabilityWitness;
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Judgement;
+import dev.faultline.checkers.verdict.Losses;
+import dev.faultline.checkers.verdict.TellsLosses;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.harness.internal.DamagedFileException;
+import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.report.stored.PostFaultErrorFinder;
+import dev.faultline.harness.run.internal.verdict.analysis.CounterexampleRefiner;
+import dev.faultline.harness.run.internal.verdict.analysis.ReplayScript;
+import dev.faultline.harness.run.internal.verdict.analysis.ResultsEdn;
+import dev.faultline.harness.run.internal.verdict.analysis.ServiceNameRewriter;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
+import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecordFactory;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.MetricsRecord;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Reason;
+import dev.faultline.harness.store.internal.CrashPoints;
+import dev.faultline.harness.store.internal.NodeServiceNames;
+import dev.faultline.harness.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies the rules to a stored run, explains the verdict, and writes it into the run's directory with the metrics. */
+public final class VerdictWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(VerdictWriter.class);
+
+    private VerdictWriter() {}
+
+    /** @param began the reading of the clock before the run's files were read */
+    public static VerdictRecord write(StoredRun run, Clock clock, long began) {
+        VerdictRecord verdict = writeVerdict(run, clock, began);
+        writeRest(run, verdict);
+        return verdict;
+    }
+
+    /** Writes only {@code verdict.json}. */
+    public static VerdictRecord writeVerdict(StoredRun run, Clock clock, long began) {
+        TestRecord test = run.test();
+        VerdictResults results = VerdictResults.of(run);
+        long millis = (clock.nanos() - began) / 1_000_000;
+        NodeServiceNames names = new NodeServiceNames(test.topology());
+        Verdict outcome = results.judgement().verdict();
+        List<Reason> causes = results.causes(unlessFailing(() -> CpuStarvation.notice(run), Optional.empty()));
+        VerdictRecord explained = explain(run, results.judgement(), causes, names.withLeaders(run.faults()), millis);
+        List<RuleResult.Remark> hints =
+                new ArrayList<>(unlessFailing(() -> ClientDeclarationHints.of(run, explained), List.of()));
+        hints.addAll(unlessFailing(() -> UnsupportedSyncCaveat.of(run, outcome), List.of()));
+        Optional<String> logError = outcome instanceof Invalid
+                ? unlessFailing(
+                        () -> PostFaultErrorFinder.commonest(run.folder(), test, run.faults(), Excerpts::line),
+                        Optional.empty())
+                : Optional.empty();
+        VerdictRecord remarked = results.addTo(
+                explained, causes, hints, logError.map(TerminalSanitizer::line).orElse(null));
+        VerdictRecord verdict = ServiceNameRewriter.of(remarked, names, run.history());
+        Json.write(run.folder().verdict(), verdict);
+        return verdict;
+    }
+
+    /** Writes the files that {@link #writeVerdict} leaves out. */
+    public static void writeRest(StoredRun run, VerdictRecord verdict) {
+        RunFolder folder = run.folder();
+        Json.write(folder.metrics(), unlessFailing(run::metrics, MetricsRecord.none()));
+        TextFiles.write(folder.results(), ResultsEdn.print(verdict) + "\n");
+        if (!ReplayScript.isPacked(folder)) {
+            TextFiles.write(folder.replay(), ReplayScript.of(run.test()));
+        }
+        if (!folder.replay().toFile().setExecutable(true)) {
+            LOG.warn("{} cannot be made executable", folder.replay());
+        }
+    }
+
+    private static VerdictRecord explain(
+            StoredRun run, Judgement judgement, List<Reason> causes, FaultsRecord faults, long millis) {
+        History history = run.history();
+        String claim = run.ownLoad().withoutClient()
+                ? "only probed the port while your own load ran"
+                : run.reliesOnChecks()
+                        ? "only measured availability"
+                        : run.workload().checker(run.options()).claim();
+        int crashes = CrashPoints.read(run.folder()).firstStart().size();
+        VerdictRecordFactory records =
+                new VerdictRecordFactory(judgement, history, run.earlier(), faults, crashes, claim, millis);
+        VerdictRecord plain = records.plain(CauseOrder.sentence(causes));
+        return judgement.verdict() instanceof Invalid invalid
+                ? unlessFailing(() -> withCounterexample(run, invalid, records, faults, plain), plain)
+                : plain;
+    }
+
+    private static VerdictRecord withCounterexample(
+            StoredRun run, Invalid invalid, VerdictRecordFactory records, FaultsRecord faults, VerdictRecord plain) {
+        History history = run.history();
+        if (!(invalid.witness() instanceof LinearizabilityWitness witness)) {
+            if (invalid.witness().cited().isEmpty()) {
+                return plain;
+            }
+            Checker checker = run.workload().checker(run.options());
+            EvidenceFileWriter.write(
+                    run.folder(),
+                    unlessFailing(() -> WitnessToEvidence.of(invalid.witness(), checker, history), List.of()));
+            return records.told(invalid.witness(), lost(run));
+        }
+        History narrowed = CounterexampleRefiner.toProvedCuts(
+                history, faults, run.workload().reads());
+        return run.workload().checker(run.options()).check(narrowed) instanceof Invalid again
+                        && again.witness() instanceof LinearizabilityWitness clearer
+                ? records.notLinearizable(
+                        clearer, narrowed, witness, run.behavior().explainsInDetail())
+                : records.notLinearizable(
+                        witness, history, witness, run.behavior().explainsInDetail());
+    }
+
+    private static List<Operation> lost(StoredRun run) {
+        return run.workload().checker(run.options()) instanceof TellsLosses checker
+                ? checker.losses(run.history()).map(Losses::lost).orElse(List.of())
+                : List.of();
+    }
+
+    /** A failure to explain or to measure must not hide the verdict. */
+    private static <T> T unlessFailing(Supplier<T> part, T otherwise) {
+        try {
+            return part.get();
+        } catch (DamagedFileException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.error("a part of the results is missing", e);
+            return otherwise;
+        }
+    }
+}

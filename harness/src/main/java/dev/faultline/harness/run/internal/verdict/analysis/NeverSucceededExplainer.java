@@ -1,0 +1,52 @@
+package dev.faultline.harness.run.internal.verdict.analysis;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.sanity.Stats;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.harness.client.TakesOperations;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Explains why a function never succeeded. The cause is often a mistake in the client, which its error describes. */
+public final class NeverSucceededExplainer {
+    private static final int LENGTH_MAX = 300;
+
+    private NeverSucceededExplainer() {}
+
+    /** Adds to the finding of {@link Stats} the error of each such function's first unknown outcome. */
+    public static Finding addTo(Finding stats, History history) {
+        if (!(stats.verdict() instanceof Unknown unknown)) {
+            return stats;
+        }
+        Map<String, Stats.Counts> counts = Stats.count(history);
+        Map<String, String> errors = new TreeMap<>();
+        history.operations().forEach(operation -> {
+            if (operation.outcome() == Outcome.INFO
+                    && operation.error() instanceof String error
+                    && !error.startsWith(TakesOperations.UNREAD_REPLY) // The verdict quotes these already.
+                    && counts.getOrDefault(operation.function(), Stats.Counts.NONE)
+                                    .ok()
+                            == 0) {
+                errors.putIfAbsent(operation.function(), error);
+            }
+        });
+        StringBuilder cause = new StringBuilder(unknown.cause());
+        errors.forEach((function, error) -> cause.append(" (first error of " + function + ": " + line(error) + ")"));
+        return new Finding(stats.checker(), new Unknown(cause.toString()), stats.details());
+    }
+
+    /** An error for a verdict's sentence. The verdict quotes a reply that does not fit the client only once, elsewhere. */
+    public static String brief(@Nullable Object error) {
+        return String.valueOf(error).startsWith(TakesOperations.UNREAD_REPLY)
+                ? "a reply that does not fit the client"
+                : String.valueOf(error);
+    }
+
+    private static String line(String error) {
+        String line = error.replaceAll("\\p{Cntrl}+", " ");
+        return line.length() > LENGTH_MAX ? line.substring(0, LENGTH_MAX) + "…" : line;
+    }
+}

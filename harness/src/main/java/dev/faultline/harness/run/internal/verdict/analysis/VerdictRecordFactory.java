@@ -1,0 +1,277 @@
+package dev.faultline.harness.run.internal.verdict.analysis;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.linear.LinearizabilityWitness;
+import dev.faultline.checkers.linear.LinearizabilityWitness.Other;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Judgement;
+import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.checkers.verdict.Witness;
+import dev.faultline.harness.objective.Objectives;
+import dev.faultline.harness.store.FaultTraits;
+import dev.faultline.harness.store.FaultsRecord;
+import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.VerdictRecord.Cited;
+import dev.faultline.harness.store.VerdictRecord.Counts;
+import dev.faultline.harness.store.VerdictRecord.Found;
+import dev.faultline.harness.store.VerdictRecord.Step;
+import dev.faultline.harness.store.VerdictRecord.Violation;
+import dev.faultline.harness.store.internal.RefusedEvictions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Converts the checkers' results into the record for {@code verdict.json}. */
+public final class VerdictRecordFactory {
+    /** The detail that marks a run in which progress during faults was not required. */
+    public static final String SAFETY_ONLY = "safety only";
+
+    /** Limits the stored operations. The verdict's sentence still gives the total. */
+    private static final int CITED_MAX = 1000;
+
+    private final Judgement judgement;
+    private final History history;
+    private final OperationsBeforeWindow earlier;
+    private final FaultsRecord faults;
+    private final int firstStartCrashes;
+    private final String claim;
+    private final long millis;
+    private final Map<String, Counts> counts;
+
+    /**
+     * @param claim what holds of the operations if the verdict is valid
+     * @param millis how long the check took
+     */
+    public VerdictRecordFactory(
+            Judgement judgement,
+            History history,
+            OperationsBeforeWindow earlier,
+            FaultsRecord faults,
+            int firstStartCrashes,
+            String claim,
+            long millis) {
+        this.judgement = judgement;
+        this.history = history;
+        this.faults = faults;
+        this.firstStartCrashes = firstStartCrashes;
+        this.claim = claim;
+        this.millis = millis;
+        this.earlier = earlier;
+        this.counts = new TreeMap<>(earlier.operations());
+        OperationsBeforeWindow.count(history, counts);
+    }
+
+    /**
+     * Builds a record without a counterexample.
+     *
+     * @param causes the sentence of an unknown verdict
+     */
+    public VerdictRecord plain(String causes) {
+        Verdict verdict = judgement.verdict();
+        String sentence = verdict instanceof Valid ? survived() : verdict instanceof Unknown ? causes : reason(verdict);
+        Optional<String> difference = judgement
+                .finding(ReplicaDivergenceVerdict.NAME)
+                .map(finding -> TerminalSanitizer.line(
+                        String.valueOf(finding.details().get(ReplicaDivergenceVerdict.DIFFERENCE))));
+        if (difference.isPresent() && !sentence.contains(difference.get())) {
+            sentence += (verdict instanceof Valid ? "; but " : "; ") + difference.get();
+        }
+        // A workload's checker may remark that a difference is allowed, which only holds if the run is valid.
+        Stream<String> remarks = difference.isEmpty() || verdict instanceof Valid ? remarks() : Stream.empty();
+        List<String> lines = Stream.concat(remarks, further()).toList();
+        return new VerdictRecord(verdict.word(), sentence, lines, found(), List.of(), counts, millis);
+    }
+
+    /**
+     * Builds a record with this violation and the other non-linearizable keys of the full history.
+     *
+     * @param seen the history that the witness refers to; it may be a part of the run with fewer invalid keys
+     * @param detailed if false, it keeps the checker's own counterexample, which the replay of an old run compares
+     */
+    public VerdictRecord notLinearizable(
+            LinearizabilityWitness witness, History seen, LinearizabilityWitness whole, boolean detailed) {
+        List<Other> others = Stream.concat(Stream.of(new Other(whole.key(), whole.misfit())), whole.others().stream())
+                .filter(other -> !Objects.equals(other.key(), witness.key()))
+                .toList();
+        return new VerdictRecord(
+                VerdictKind.INVALID.word(),
+                LinearizabilityExplainer.sentence(witness),
+                Stream.concat(LinearizabilityExplainer.rest(witness, others.size(), faults).stream(), further())
+                        .toList(),
+                found(),
+                Stream.concat(
+                                Stream.of(violation(
+                                        witness,
+                                        detailed ? LinearizabilityExplainer.steps(witness) : witness.core(),
+                                        seen)),
+                                others.stream().map(this::brief))
+                        .toList(),
+                counts,
+                millis);
+    }
+
+    private Stream<String> remarks() {
+        return judgement.findings().stream()
+                .filter(finding -> finding.details().containsKey(Finding.REMARK))
+                .map(finding ->
+                        TerminalSanitizer.line(String.valueOf(finding.details().get(Finding.REMARK))));
+    }
+
+    /** Further reasons why the run is invalid, and a note on the operations that the report omits. */
+    private Stream<String> further() {
+        Stream<String> reasons = judgement.findings().stream()
+                .map(Finding::verdict)
+                .filter(Invalid.class::isInstance)
+                .skip(1)
+                .map(VerdictRecordFactory::reason);
+        return Stream.concat(reasons, earlier.describe());
+    }
+
+    /** Builds a record from the operations that this witness cites and all those that the checker found to be lost. */
+    public VerdictRecord told(Witness witness, List<Operation> losses) {
+        List<Cited> cited = witness.cited().stream()
+                .limit(CITED_MAX)
+                .map(c -> new Cited(
+                        index(history, c.operation().invokedRank()), c.role(), c.culprit(), c.culprit() && !c.wrong()))
+                .toList();
+        long culprit = cited.stream()
+                .filter(Cited::culprit)
+                .findFirst()
+                .orElse(cited.get(0))
+                .invocation();
+        FaultContextExplainer story = new FaultContextExplainer(witness, losses, faults, history);
+        String sentence = story.sentence();
+        return new VerdictRecord(
+                VerdictKind.INVALID.word(),
+                sentence,
+                Stream.concat(story.rest().stream(), further()).toList(),
+                found(),
+                List.of(new Violation(null, sentence, culprit, List.of(), List.of(), "", cited)),
+                counts,
+                millis);
+    }
+
+    private List<Found> found() {
+        return judgement.findings().stream()
+                .map(f -> new Found(
+                        f.checker(),
+                        f.verdict().word(),
+                        f.verdict() instanceof Valid ? formatCounts(f.details()) : reason(f.verdict()),
+                        f.details()))
+                .toList();
+    }
+
+    /** What a checker counted, in one line. */
+    private static String formatCounts(Map<String, Object> details) {
+        return details.entrySet().stream()
+                .filter(detail ->
+                        detail.getValue() instanceof Number && !detail.getKey().equals("peakBytes"))
+                .map(detail -> format(((Number) detail.getValue()).longValue(), detail.getKey()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Makes the leading noun singular for a count of one: {@code 2 faults proved}, {@code 1 fault proved}. */
+    private static String format(long count, String name) {
+        return String.format(
+                Locale.ROOT, "%,d %s", count, count == 1 ? name.replaceFirst("^(\\w+[^s\\W])s\\b", "$1") : name);
+    }
+
+    /** The sentence of a verdict that is not valid. */
+    public static String reason(Verdict verdict) {
+        if (verdict instanceof Invalid invalid) {
+            return invalid.witness() instanceof LinearizabilityWitness witness
+                    ? LinearizabilityExplainer.sentence(witness)
+                    : FaultContextExplainer.sentence(invalid.witness());
+        }
+        return verdict instanceof Unknown unknown ? unknown.cause() : "";
+    }
+
+    private String survived() {
+        List<Window> proved = faults.faults().stream()
+                .filter(window -> !faults.excuses(window) && !RefusedEvictions.isWhole(window))
+                .toList();
+        Map<String, List<Window>> kinds =
+                proved.stream().collect(Collectors.groupingBy(Window::kind, TreeMap::new, Collectors.toList()));
+        List<String> each = new ArrayList<>();
+        if (firstStartCrashes > 0) {
+            each.add(firstStartCrashes + (firstStartCrashes == 1 ? " crash" : " crashes") + " in the first start");
+        }
+        kinds.values().forEach(windows -> each.add(counted(windows)));
+        String through = each.isEmpty()
+                ? "with no fault injected"
+                : "despite " + String.join(", ", each)
+                        + (proved.size() + firstStartCrashes == 1
+                                ? ", which was proved to have taken effect"
+                                : ", each proved to have taken effect");
+        return String.format(
+                Locale.ROOT,
+                "%,d of %,d operations succeeded and %s, %s%s%s",
+                counts.values().stream().mapToLong(Counts::ok).sum(),
+                history.operations().size() + earlier.count(),
+                claim,
+                through,
+                objectives(),
+                isSafetyOnly() ? "; progress during faults was not checked (--safety-only)" : "");
+    }
+
+    private boolean isSafetyOnly() {
+        return judgement.findings().stream()
+                .anyMatch(finding -> finding.details().containsKey(SAFETY_ONLY));
+    }
+
+    private String objectives() {
+        Object kept = judgement
+                .finding(Objectives.NAME)
+                .map(finding -> finding.details().get(Objectives.KEPT))
+                .orElse(0L);
+        return kept.equals(0L) ? "" : kept.equals(1L) ? "; 1 objective met" : "; all " + kept + " objectives met";
+    }
+
+    private static String counted(List<Window> ofOneKind) {
+        FaultTraits traits = ofOneKind.get(0).traits();
+        return ofOneKind.size() + " " + (ofOneKind.size() == 1 ? traits.noun() : traits.pluralNoun());
+    }
+
+    private static Violation violation(LinearizabilityWitness witness, List<Operation> steps, History seen) {
+        List<Step> order = witness.longestOrder().stream()
+                .map(placed -> new Step(index(seen, placed.operation().invokedRank()), placed.stateAfter()))
+                .toList();
+        List<Long> core = steps.stream()
+                .map(operation -> index(seen, operation.invokedRank()))
+                .toList();
+        return new Violation(
+                witness.key(),
+                LinearizabilityExplainer.sentence(witness),
+                index(seen, witness.misfit().completedRank()),
+                core,
+                order,
+                witness.deadEnd());
+    }
+
+    /** Stores only the key and the violating operation, since one full counterexample is enough for a reader. */
+    private Violation brief(Other other) {
+        return new Violation(
+                other.key(),
+                LinearizabilityExplainer.sentence(other),
+                index(history, other.misfit().completedRank()),
+                List.of(),
+                List.of(),
+                "");
+    }
+
+    private static long index(History seen, int rank) {
+        return seen.event(rank).index();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.faultline.harness.secret;
+
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds passwords that no setting's name reveals: those after the short options of database clients, and those in headers,
+ * SQL and scripts. A short option counts only after its program, because {@code -p} is a password for {@code mongosh} and a
+ * port for {@code redis-cli}.
+ */
+final class CommandPasswordFinder {
+    private static final String QUOTED = "\\\\?\"(.+?)\\\\?\"|'([^'\\n]+)'";
+    private static final String WORD = "(?:" + QUOTED + "|([^\\s\"';&|]+))";
+
+    /** A variable of the shell is no secret, and a packed run needs it. */
+    private static final String LITERAL = "(?![\"']?(?:[\\w.-]+=)?[$`])";
+
+    private static final String SCHEME = "(?i:(?:bearer|basic|token|apikey) +)";
+
+    /** For some programs, {@code -H} names a host and a port. */
+    private static final String HEADER =
+            "(?i:[\\w-]*(?:authorization|auth(?![a-z])|cookie|key|token|secret|password)[\\w-]*)"
+                    + ":(?!\\d{1,5}\\b(?!-)) *+" + SCHEME + "?+" + LITERAL;
+
+    /** The groups of each pattern are the alternative spellings of the password. */
+    private static final List<Pattern> PATTERNS = Stream.of(
+                    option("(?:redis|valkey|keydb)-cli", "-a\\s+"),
+                    option("mysql(?:admin|dump|sh)?|mariadb(?:-admin|-dump)?", "-p"),
+                    option("mongo(?:sh|dump|restore|import)?|cqlsh", "-p\\s+"),
+                    option("curl|etcdctl", "(?:-u\\s*|--user[\\s=]+)[\"']?[^\\s:\"']+:"),
+                    option("sqlcmd|bcp|mosquitto_[ps]ub", "-P\\s*+" + LITERAL),
+                    option("curl", "(?:-b|--cookie)\\s++(?=\\S+=)" + LITERAL),
+                    option("curl", "--oauth2-bearer\\s++" + LITERAL),
+                    "(?<!\\S)(?:-[a-zA-Z]*H|--headers?)[\\s=]*+(?:\\\\?\"" + HEADER + "(.+?)\\\\?\"|'" + HEADER
+                            + "([^'\\n]+)'|" + HEADER + WORD + ")",
+                    "(?i)authorization[\"']?: *[\"']?" + SCHEME + "([\\w.~+/=-]+)",
+                    "(?i)sentinel\\s+auth-pass[ \\t]+\\S+[ \\t]+" + WORD,
+                    "(?i)(?:[\"']|\\\\n|(?:set|echo|sentinel) )(?:requirepass|masterauth|sentinel-pass) +" + WORD,
+                    "(?i)(?:password|identified(?: with \\w+)? by)\\s+'([^'\\n]+)'",
+                    "(?i)(?:password|\\bpwd)(?:\\\\?[\"'])?[ \\t]*[:=][ \\t]*(?:" + QUOTED + ")",
+                    "(?i)(?:secret|token|api[_-]?key|passwd|\"pass)\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.){1,500}+)\"",
+                    "\\.auth\\([^,()]+,\\s*(?:" + QUOTED + ")")
+            .map(Pattern::compile)
+            .toList();
+
+    private CommandPasswordFinder() {}
+
+    /** A command goes on in the next line after a backslash, or if that line starts with an option. A host may be named like a program. */
+    private static String option(String programs, String option) {
+        return "(?<![\\w=.-])(?<!-h |-host )(?:" + programs + ")(?=\\s)"
+                + "(?:[^\\n;|&]|(?<=\\\\)\\n|\\n(?=[ \\t]*-)){0,300}?\\s" + option + WORD;
+    }
+
+    static Stream<Secret.Found> in(String text) {
+        return PATTERNS.stream()
+                .flatMap(pattern -> pattern.matcher(text).results())
+                .flatMap(CommandPasswordFinder::password);
+    }
+
+    private static Stream<Secret.Found> password(MatchResult match) {
+        return IntStream.rangeClosed(1, match.groupCount())
+                .filter(group -> match.group(group) != null)
+                .mapToObj(group -> new Secret.Found(Secret.of("password", match.group(group)), match.start(group)));
+    }
+}

@@ -1,0 +1,229 @@
+package dev.faultline.harness.store.internal;
+
+import static dev.faultline.harness.internal.JsonMappers.JSON;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.faultline.harness.option.Amounts;
+import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TestRecord;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code load.json}: what the load waited for, and how it ended. Times are nanoseconds of the history's clock.
+ *
+ * @param extendedTo when the load ended, if it went on past the time limit for a missing fault or a wait
+ * @param missingFaults the requested faults that did not come although the load could be extended for them
+ * @param kinds how each kind of operation was served in the end; null if the run could have no closing load
+ * @param unhealthy the kinds of operation that failed too often before any fault
+ * @param waits the periods by which the load was lengthened for a steady state or a failover
+ * @param failovers by fault, what its quorum had served at its heal
+ * @param loweredRate operations per second, if the rate was lowered for a saturated machine
+ * @param decisions what a replay must follow; empty outside simulation
+ */
+public record LoadWaitsRecord(
+        @Nullable Long extendedTo,
+        List<String> missingFaults,
+        @Nullable List<Kind> kinds,
+        List<Unhealthy> unhealthy,
+        List<Wait> waits,
+        Map<String, Failover> failovers,
+        @Nullable Double loweredRate,
+        List<TimingDecision> decisions) {
+    /** The step of the history that waits for recovery before a closing load. The step {@code recover} ends that load. */
+    public static final String RESUME = "resume";
+
+    /** How the name of a missing final restart begins. */
+    public static final String FINAL_RESTART = "the final restart of ";
+
+    /** The detail of a finding which says that a fault was prolonged or postponed. A baseline need not have this file. */
+    public static final String WAITED = "faults waited";
+
+    /** The record of a load that waited for nothing. */
+    public static final LoadWaitsRecord NONE =
+            new LoadWaitsRecord(null, List.of(), null, List.of(), List.of(), Map.of(), null, List.of());
+
+    public LoadWaitsRecord {
+        missingFaults = missingFaults == null ? List.of() : List.copyOf(missingFaults);
+        kinds = kinds == null ? null : List.copyOf(kinds);
+        unhealthy = unhealthy == null ? List.of() : List.copyOf(unhealthy);
+        waits = waits == null ? List.of() : List.copyOf(waits);
+        failovers = failovers == null ? Map.of() : failovers;
+        decisions = decisions == null ? List.of() : List.copyOf(decisions);
+    }
+
+    /**
+     * A kind of operation on the node that served it best.
+     *
+     * @param node null unless one node was clearly the best
+     * @param error the commonest there
+     */
+    public record Unhealthy(String kind, @Nullable String node, Attempts attempts, String error) {
+        public Unhealthy {
+            if (kind == null || attempts == null || error == null) {
+                throw new IllegalArgumentException("an unhealthy kind needs kind, attempts and error");
+            }
+        }
+    }
+
+    /**
+     * @param fault the fault that was prolonged or postponed; null for the warm-up
+     * @param before whether that fault was postponed, because the system did not serve again after the previous one
+     */
+    public record Wait(@Nullable String fault, boolean before, long from, long to) {
+        public long nanos() {
+            return to - from;
+        }
+    }
+
+    /** What a quorum had served when its fault was healed. */
+    public enum Failover {
+        SEEN,
+        /** The fault ended before the recovery time, or the quorum got no write. */
+        UNTESTED,
+        ONLY_READS,
+        NO_SUCCESS;
+
+        /** Whether the quorum did not serve within the recovery time. */
+        public boolean isMissed() {
+            return this == ONLY_READS || this == NO_SUCCESS;
+        }
+    }
+
+    /** Whether a kind of operation was served again after the last heal. */
+    public enum State {
+        SERVED,
+        /** No client sent such an operation. */
+        NOT_SENT,
+        NOT_SERVED
+    }
+
+    /**
+     * A kind of operation that was served at some time.
+     *
+     * @param before its attempts before the first fault
+     * @param lately its attempts since it last kept up with its earlier share, or since the last heal
+     * @param lastError how the last failed attempt ended
+     * @param nodes those that did not serve it while others did
+     * @param counts what the state follows from; null if an older release did not store that
+     */
+    public record Kind(
+            String name,
+            State state,
+            Attempts before,
+            Attempts lately,
+            @Nullable String lastError,
+            List<String> nodes,
+            @Nullable PostHealReplyCounts counts) {
+        public Kind {
+            nodes = nodes == null ? List.of() : List.copyOf(nodes);
+            if (name == null || state == null || before == null || lately == null) {
+                throw new IllegalArgumentException("a kind needs name, state, before and lately");
+            }
+        }
+
+        /** The same counts with this result. */
+        public Kind withResult(State state, Attempts recent, @Nullable String lastError, List<String> nodes) {
+            return new Kind(name, state, before, recent, lastError, nodes, counts);
+        }
+    }
+
+    /** How many operations were sent, and how many of them were served. */
+    public record Attempts(long served, long sent) {
+        /** No operations. */
+        public static final Attempts NONE = new Attempts(0, 0);
+
+        public long failed() {
+            return sent - served;
+        }
+
+        /** The share that was served. */
+        public double share() {
+            return (double) served / (double) Math.max(1, sent);
+        }
+
+        /** The true share is at least this, with a confidence of 97.7 % (Wilson's score interval). */
+        public double shareAtLeast() {
+            return bound(-2);
+        }
+
+        /** The upper end of that interval. */
+        public double shareAtMost() {
+            return bound(2);
+        }
+
+        private double bound(double z) {
+            double spread = z * Math.sqrt(share() * (double) failed() + z * z / 4);
+            return ((double) served + z * z / 2 + spread) / ((double) sent + z * z);
+        }
+
+        public Attempts plus(Attempts others) {
+            return new Attempts(served + others.served, sent + others.sent);
+        }
+
+        /** With one more operation. */
+        public Attempts plus(boolean wasServed) {
+            return new Attempts(served + (wasServed ? 1 : 0), sent + 1);
+        }
+    }
+
+    /**
+     * The record of a run. A run without the file, such as one of release 0.3, was neither extended nor closed.
+     *
+     * @throws IllegalArgumentException if the file is damaged, in one line
+     */
+    public static LoadWaitsRecord read(RunFolder folder) {
+        return Files.exists(file(folder)) ? Json.read(file(folder), LoadWaitsRecord.class) : NONE;
+    }
+
+    /** Stores this record in the run's directory. */
+    public void write(RunFolder folder) {
+        Json.write(file(folder), this);
+    }
+
+    /** The test with the end of an extended load as its time limit. */
+    public TestRecord extend(TestRecord test) {
+        if (extendedTo == null) {
+            return test;
+        }
+        ObjectNode fields = JSON.valueToTree(test);
+        fields.put("timeLimitSeconds", Math.max(test.timeLimitSeconds(), extendedTo / 1e9));
+        return JSON.convertValue(fields, TestRecord.class);
+    }
+
+    /** The test with the rate that the run chose. */
+    public TestRecord withChosenRate(TestRecord test) {
+        ObjectNode fields = JSON.valueToTree(test);
+        fields.put("rate", loweredRate == null ? test.rate() : loweredRate);
+        fields.put("command", withChosenRate(test.command()));
+        return JSON.convertValue(fields, TestRecord.class);
+    }
+
+    /** A command of Faultline or of Maven that repeats the run, with the rate that the run chose before its seed. */
+    public String withChosenRate(String command) {
+        if (loweredRate == null) {
+            return command;
+        }
+        String rate = Amounts.plain(loweredRate);
+        if (command.contains("-Dfaultline.rate=" + rate + " ")
+                || command.contains("FAULTLINE_TEST_RATE=" + rate + " ")) {
+            return command; // A suite passes the command of a stored run, which has the rate already.
+        }
+        return command.replaceFirst("(.*) --seed ", "$1 --rate " + rate + " --seed ")
+                .replace("FAULTLINE_TEST_SEED=", "FAULTLINE_TEST_RATE=" + rate + " FAULTLINE_TEST_SEED=")
+                .replace(" -Dfaultline.seed=", " -Dfaultline.rate=" + rate + " -Dfaultline.seed=");
+    }
+
+    /** The file with the metrics of the load without its waits, which a run has only if it waited. */
+    public static Path metricsWithoutWaits(RunFolder folder) {
+        return folder.path().resolve("metrics-without-waits.json");
+    }
+
+    private static Path file(RunFolder folder) {
+        return folder.path().resolve("load.json");
+    }
+}

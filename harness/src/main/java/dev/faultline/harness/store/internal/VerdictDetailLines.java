@@ -1,0 +1,49 @@
+package dev.faultline.harness.store.internal;
+
+import dev.faultline.harness.store.ClaimRecord;
+import dev.faultline.harness.store.ClaimRecord.State;
+import dev.faultline.harness.store.VerdictRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The lines that follow a verdict's sentence, on the console and in a test's failure. */
+public final class VerdictDetailLines {
+    private VerdictDetailLines() {}
+
+    /** What points to the cause: the clues of an invalid run, or the group of an unknown one's first cause. */
+    public static List<String> leads(VerdictRecord verdict) {
+        return Stream.of(
+                        Optional.ofNullable(verdict.clue()).map(clue -> "best clue: " + clue),
+                        Optional.ofNullable(verdict.logError()).map(error -> "commonest new error: " + error),
+                        verdict.causes().stream()
+                                .findFirst()
+                                .map(VerdictRecord.Reason::group)
+                                .map(group -> "most likely, " + group.sentence()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** The leads, these lines of the story, the claims and the advice. */
+    public static List<String> of(VerdictRecord verdict, List<String> explanation) {
+        List<String> lines = new ArrayList<>(leads(verdict));
+        explanation.stream().filter(line -> !line.equals(verdict.clue())).forEach(lines::add);
+        if (!verdict.claims().isEmpty()) {
+            lines.add(Stream.of(State.VIOLATED, State.NOT_SHOWN, State.SHOWN)
+                    .flatMap(state -> claims(verdict, state).stream())
+                    .collect(Collectors.joining("; ", "claims ", "")));
+        }
+        verdict.advice().ifPresent(lines::add);
+        return lines;
+    }
+
+    private static Optional<String> claims(VerdictRecord verdict, State state) {
+        List<String> codes = verdict.claims().stream()
+                .filter(claim -> claim.state() == state)
+                .map(ClaimRecord::code)
+                .toList();
+        return codes.isEmpty() ? Optional.empty() : Optional.of(state.words() + ": " + String.join(", ", codes));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.faultline.cli.internal.check;
+
+import dev.faultline.checkers.history.HistoryFormatException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file that could not be checked, because it is unreadable or not a history.
+ *
+ * @param message the whole error in one line
+ * @param cause the error without its position
+ * @param hint a remedy; null if none is known
+ * @param line from 1; 0 if unknown
+ */
+record UnreadableFile(
+        Path file, String message, String cause, @Nullable String hint, long line, long column) {
+    /** Matches the name of an event's field in an error message. */
+    private static final Pattern FIELD = Pattern.compile(":(type|process|f|value|time|index)\\b");
+
+    static UnreadableFile of(Path file, HistoryFormatException e) {
+        String hint = WrongFormatHints.advice(file, e);
+        String message = e.getMessage() + (hint == null ? "" : "  hint: " + hint);
+        return new UnreadableFile(file, message, e.expectation(), hint, e.line(), e.column());
+    }
+
+    static UnreadableFile of(Path file, IOException e) {
+        String cause = Files.exists(file) ? "cannot read " + file + ": " + e.getMessage() : "no file " + file;
+        return new UnreadableFile(file, "FILE: " + cause, cause, null, 0, 0);
+    }
+
+    /** The line for {@code --json}, with the verdict {@code error}. */
+    String json() throws IOException {
+        Map<String, @Nullable Object> row = new LinkedHashMap<>();
+        row.put("file", file.toString());
+        row.put("verdict", "error");
+        row.put("cause", cause);
+        row.put("hint", hint);
+        row.put("line", line == 0 ? null : line);
+        row.put("column", line == 0 ? null : column);
+        row.put("field", field());
+        return JsonVerdictWriter.of(row);
+    }
+
+    /** The part of the event that is wrong; null where the cause names none. */
+    private @Nullable String field() {
+        Matcher matcher = FIELD.matcher(cause);
+        return matcher.find() ? matcher.group(1) : null;
+    }
+}

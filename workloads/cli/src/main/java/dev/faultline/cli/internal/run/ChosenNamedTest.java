@@ -1,0 +1,151 @@
+package dev.faultline.cli.internal.run;
+
+import dev.faultline.checkers.internal.OptionValueParser;
+import dev.faultline.ci.internal.MutedSymptoms;
+import dev.faultline.cli.internal.console.PathFormat;
+import dev.faultline.cli.internal.console.UsageErrors;
+import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.cli.internal.options.UserDefinedSystems;
+import dev.faultline.compose.ComposeSystem;
+import dev.faultline.compose.internal.DeclaredTest;
+import dev.faultline.harness.option.Words;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.system.Origin;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** A named test that a command has chosen from a file. */
+record ChosenNamedTest(Path file, DeclaredTest declared) {
+    /**
+     * The tests that a command's arguments {@code [FILE] [NAME...]} select. Without arguments, they are all tests of the file in the
+     * working directory, if it has any.
+     */
+    static List<ChosenNamedTest> select(List<String> words, ParseResult typed) throws IOException {
+        boolean hasFile = !words.isEmpty() && UserDefinedSystems.isFile(words.get(0));
+        List<ChosenNamedTest> tests = allIn(Path.of(hasFile ? words.get(0) : ""));
+        CommandSpec command = typed.commandSpec();
+        if (tests.isEmpty() && hasFile) {
+            throw new IllegalArgumentException(words.get(0)
+                    + (Files.exists(Path.of(words.get(0).split(",", 2)[0]))
+                            ? ": has no tests." + UsageErrors.suggestion(command, words.get(0), typed.originalArgs())
+                            : ": there is no such file"));
+        }
+        Map<String, ChosenNamedTest> byName = Words.byName(tests, ChosenNamedTest::name);
+        List<String> names = words.stream().skip(hasFile ? 1 : 0).distinct().toList();
+        for (String name : names) {
+            if (tests.isEmpty()) {
+                throw new IllegalArgumentException(UsageErrors.unexpected(command, name, typed.originalArgs()));
+            } else if (!byName.containsKey(name)) {
+                String similar = OptionValueParser.suggestion(name, byName.keySet());
+                throw new IllegalArgumentException(tests.get(0).file() + ": no test \"" + name + "\" ("
+                        + String.join(", ", byName.keySet()) + ")."
+                        + (similar.isEmpty() ? UsageErrors.suggestion(command, name, typed.originalArgs()) : similar));
+            }
+        }
+        return names.isEmpty() ? tests : names.stream().map(byName::get).toList();
+    }
+
+    /** The tests of a file, or of the one file with tests in a directory. */
+    static List<ChosenNamedTest> allIn(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return ComposeSystem.tests(path, System.getenv()).stream()
+                    .map(test -> new ChosenNamedTest(path, test))
+                    .toList();
+        }
+        Optional<Path> compose = ComposeSystem.fileIn(path);
+        List<ChosenNamedTest> ofCompose = compose.isPresent() ? allIn(compose.get()) : List.of();
+        List<ChosenNamedTest> others = allIn(path.resolve("faultline.yaml"));
+        if (!ofCompose.isEmpty() && !others.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "FILE: both " + compose.orElseThrow() + " and faultline.yaml have tests; name one of them");
+        }
+        return others.isEmpty() ? ofCompose : others;
+    }
+
+    String name() {
+        return declared.at().name();
+    }
+
+    MutedSymptoms knownBugs() {
+        return new MutedSymptoms(declared.known());
+    }
+
+    /** The command that repeats a run of this test, with the variables that the test does not set itself. */
+    String command(String program, long seed, SystemUnderTest system, ClassPathOption classPath) {
+        RecordedVariables used = system.origin().map(Origin::variables).orElse(RecordedVariables.NONE);
+        Map<String, String> values = new TreeMap<>(used.values());
+        Set<String> secret = new TreeSet<>(used.secret());
+        values.keySet().removeAll(declared.env().keySet());
+        secret.removeAll(declared.env().keySet());
+        return new RecordedVariables(values, used.unset(), secret)
+                .around(Words.inShell(classPath.in(
+                        List.of(program, "run", PathFormat.fromTop(file), name(), "--seed", Long.toString(seed)))));
+    }
+
+    /**
+     * Fills in a command with those options of this test that it accepts. A typed option replaces the test's, but {@code KEY=VALUE}
+     * replaces only its key.
+     */
+    void populate(Object command, Collection<OptionSpec> typed, Predicate<String> accepted) {
+        Map<String, List<String>> options = new TreeMap<>(declared.options());
+        options.keySet().removeIf(accepted.negate());
+        for (OptionSpec option : typed) {
+            boolean byKey =
+                    List.of(Setting.OPTIONS.name(), Setting.FAULT_LIMITS.name()).contains(option.longestName());
+            options.merge(
+                    option.longestName(),
+                    option.arity().max() == 0
+                            ? List.of(Objects.toString(option.getValue()))
+                            : option.originalStringValues(),
+                    (own, given) ->
+                            byKey ? Stream.concat(own.stream(), given.stream()).toList() : given);
+        }
+        CommandLine parser = new CommandLine(command);
+        options.keySet().retainAll(parser.getCommandSpec().optionsMap().keySet());
+        UsageErrors.parse(
+                parser,
+                options.entrySet().stream()
+                        .flatMap(option -> option.getValue().stream().map(value -> option.getKey() + "=" + value))
+                        .toList());
+    }
+
+    /**
+     * The validated command that runs this test with these overrides.
+     *
+     * @throws IllegalArgumentException in one line that names the file and the test
+     */
+    RunCommand toRun(Collection<OptionSpec> typed, ClassPathOption classPath) {
+        RunCommand run = new RunCommand();
+        run.named = true;
+        try {
+            populate(run, typed, option -> true);
+            run.options.classPath.orOf(classPath);
+            run.options.variables = declared.env();
+            run.options.unusedVariables().stream().findFirst().ifPresent(unused -> {
+                throw new IllegalArgumentException("env: " + unused);
+            });
+            run.prepare();
+            run.options.resolve(run.options.seed());
+            return run;
+        } catch (IllegalArgumentException e) {
+            throw declared.at().wrong(String.valueOf(e.getMessage()));
+        }
+    }
+}

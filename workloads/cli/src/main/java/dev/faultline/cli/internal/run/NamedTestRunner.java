@@ -1,0 +1,126 @@
+package dev.faultline.cli.internal.run;
+
+import dev.faultline.ci.internal.TestCase;
+import dev.faultline.ci.internal.TestCase.Status;
+import dev.faultline.cli.internal.ci.TestName;
+import dev.faultline.cli.internal.console.ErrorReport;
+import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.GracefulShutdown;
+import dev.faultline.cli.internal.console.PathFormat;
+import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.harness.run.Console;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.system.SystemUnderTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.ParseResult;
+
+/** Runs the named tests of a file, for the {@code run} command and for JUnit. */
+public final class NamedTestRunner {
+    private NamedTestRunner() {}
+
+    /** Validates all tests, runs them in turn, prints a table, and returns the worst exit code. */
+    static int execute(List<ChosenNamedTest> tests, RunCommand given, ParseResult typed, Consumer<TestCase> cases)
+            throws InterruptedException {
+        List<RunCommand> runs = tests.stream()
+                .map(test -> test.toRun(typed.matchedOptionsSet(), given.options.classPath))
+                .toList();
+        Console console = given.console();
+        List<TestCase> ended = new ArrayList<>();
+        List<String> remarks = new ArrayList<>();
+        int worst = ExitCode.VALID;
+        for (int i = 0; i < tests.size(); i++) {
+            ChosenNamedTest test = tests.get(i);
+            RunCommand run = runs.get(i);
+            String name = TestName.ofOverridden(
+                    test.name(), typed, run.options.resolve(run.options.seed()).command());
+            Consumer<TestCase> report = cases.andThen(ended::add);
+            if (GracefulShutdown.isEnding()) {
+                report.accept(TestCase.of(name, Status.ERROR, "The command was stopped before this test."));
+                worst = ExitCode.worst(worst, ExitCode.UNKNOWN);
+                continue;
+            }
+            console.line("test " + (i + 1) + " of " + tests.size() + ": " + name);
+            run.reporting = any -> results(test, name, run, report);
+            run.codeOfOthers = i + 1 == tests.size() ? worst : ExitCode.worst(worst, ExitCode.UNKNOWN);
+            if (given.dryRun) {
+                run.options.set(Setting.EXPECT, null);
+            }
+            worst = ExitCode.worst(worst, executeAlone(run, name, report));
+            TestHistory.read(run.results.folder())
+                    .track(name)
+                    .ifPresent(track -> remarks.addAll(test.knownBugs().remarks(track)));
+            console.line("");
+        }
+        if (!given.dryRun) {
+            printTable(TestCase.byName(ended), console);
+            remarks.forEach(console::sentence);
+        }
+        return worst;
+    }
+
+    /** A test that cannot start does not keep the others from running. */
+    private static int executeAlone(RunCommand run, String name, Consumer<TestCase> report)
+            throws InterruptedException {
+        try {
+            return run.execute(run.options.seed());
+        } catch (RuntimeException e) {
+            report.accept(TestCase.of(
+                    name, Status.ERROR, "CRASHED " + ErrorReport.firstLine(String.valueOf(e.getMessage()))));
+            return ErrorReport.print(e);
+        }
+    }
+
+    private static ResultPublisher results(
+            ChosenNamedTest test, String name, RunCommand run, Consumer<TestCase> cases) {
+        SystemUnderTest system = run.options.resolve(run.options.seed()).system();
+        String program =
+                run.embedded ? "faultline" : PathFormat.program(); // A user's project has no launcher of its own.
+        return new ResultPublisher(
+                name,
+                cases,
+                run.asJson,
+                run.notes,
+                test.knownBugs(),
+                (seed, stored) ->
+                        name.equals(test.name()) ? test.command(program, seed, system, run.options.classPath) : stored);
+    }
+
+    private static void printTable(List<TestCase> tests, Console console) {
+        for (TestCase test : tests) {
+            boolean passed = test.status() == Status.PASSED;
+            console.line(String.format(
+                    "  %-6s  %-7s  %s",
+                    passed ? "ok" : "FAILED", test.headline().split(" ", 2)[0], test.name()));
+            if (!passed) {
+                test.details().stream()
+                        .filter(line -> line.startsWith(ResultPublisher.SYMPTOM))
+                        .forEach(line -> console.line("          " + line));
+            }
+        }
+    }
+
+    /** The validated tests of a file, by name. Each call runs its test once, and leaves the JVM's logging and exit code alone. */
+    public static Map<String, Callable<TestCase>> embedded(Path file, Path results) throws IOException {
+        Map<String, Callable<TestCase>> tests = new LinkedHashMap<>();
+        for (ChosenNamedTest test : ChosenNamedTest.allIn(file)) {
+            RunCommand run = test.toRun(List.of(), new ClassPathOption());
+            run.results.given = results;
+            run.embedded = true;
+            tests.put(test.name(), () -> {
+                List<TestCase> ended = new ArrayList<>();
+                run.reporting = any -> results(test, test.name(), run, ended::add);
+                run.execute(run.options.seed());
+                return ended.get(0);
+            });
+        }
+        return tests;
+    }
+}

@@ -1,0 +1,26 @@
+package dev.faultline.cli.internal.run;
+
+import dev.faultline.cli.internal.console.FileLoggingSetup;
+import dev.faultline.cli.internal.console.GracefulShutdown;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.internal.settings.NamedTest;
+import dev.faultline.harness.time.Seed;
+import dev.faultline.sweep.ParcelWorker;
+
+/** The remote worker of a sweep, which finds systems and workloads as {@code run} does. */
+public final class RemoteSweepWorker extends ParcelWorker {
+
+    RemoteSweepWorker() {
+        FileLoggingSetup.quiet();
+    }
+
+    @Override
+    protected Test test(NamedTest test, Seed seed) {
+        return TestOptions.simulating(test).resolve(seed);
+    }
+
+    @Override
+    protected boolean isEnding() {
+        return GracefulShutdown.isEnding();
+    }
+}

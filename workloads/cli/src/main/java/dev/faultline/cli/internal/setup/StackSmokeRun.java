@@ -1,0 +1,188 @@
+package dev.faultline.cli.internal.setup;
+
+import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.GracefulShutdown;
+import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.compose.internal.init.StackObserver;
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Provider;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.internal.RecordedHistoryReader;
+import dev.faultline.harness.run.Console;
+import dev.faultline.harness.run.Progress;
+import dev.faultline.harness.run.Runner;
+import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.run.internal.executor.TestExecutor;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TemporaryFolder;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.harness.time.Seed;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.ToIntBiFunction;
+
+/** Starts a stack for {@code init}: a run of a few seconds without faults, which is not stored. */
+final class StackSmokeRun {
+    private static final Duration LOAD = Duration.ofSeconds(5);
+    private static final double RATE = 20;
+    /** The first operations on a new cluster may be slow. */
+    private static final Duration OP_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration RECOVERY_TIME = Duration.ofSeconds(10);
+
+    private final Console console = new Console(System.out);
+    private final ProviderSource source;
+    private final List<String> services;
+    private final Test test;
+
+    /** A run's steps, without the claim that its logs are kept. */
+    private record Steps(Console console) implements Progress {
+        @Override
+        public void step(String name, String detail, long millis) {
+            console.step(name, detail.replace("logs kept, ", ""), millis);
+        }
+
+        @Override
+        public void note(String text) {
+            console.note(text);
+        }
+
+        @Override
+        public void running(Standing status) {
+            console.running(status);
+        }
+    }
+
+    /** @param services the names of all containers in the file */
+    StackSmokeRun(ClassPathOption classPath, SystemUnderTest system, List<String> services) {
+        this.source = classPath.defaultProvider(system);
+        this.services = services;
+        this.test = new TestBuilder(system, classPath.defaultWorkload(List.of(system)))
+                .timeLimit(LOAD)
+                .rate(RATE)
+                .opTimeout(OP_TIMEOUT)
+                .recoveryTime(RECOVERY_TIME)
+                .build(Seed.fresh());
+    }
+
+    /** Returns 0 if everything answered, and 1 otherwise. If the path of a probe fails, it lists those that answer. */
+    int execute(ProbePathSearch paths) throws InterruptedException {
+        return execute(
+                true,
+                (cluster, report) -> {
+                    if (test.workload().name().equals("probe")) {
+                        report.suggest(paths.alternatives(test.system(), cluster));
+                    }
+                },
+                this::print);
+    }
+
+    /** Reports on the services only if they do not start, and returns 0 if a path was found. */
+    int find(ProbePathSearch paths) throws InterruptedException {
+        return execute(true, (cluster, report) -> paths.search(test.system(), cluster), (report, folder) -> {
+            if (!report.passed()) {
+                return print(report, folder);
+            }
+            console.line(paths.settle());
+            return paths.isSettled() ? ExitCode.VALID : ExitCode.INVALID;
+        });
+    }
+
+    /** Hands the stack to the observer without any load, as often as it asks. It reports on the services only if they do not start. */
+    int observe(StackObserver observer) throws InterruptedException {
+        int code;
+        do {
+            code = observeOnce(observer);
+        } while (code == ExitCode.VALID && observer.needsAnotherStart());
+        return code;
+    }
+
+    private int observeOnce(StackObserver observer) throws InterruptedException {
+        return execute(
+                false,
+                (cluster, report) -> observer.observe(
+                        new Field(cluster, test.system(), test.options(), Clock.system()),
+                        console::note,
+                        GracefulShutdown::isEnding),
+                (report, folder) -> report.passed() ? ExitCode.VALID : print(report, folder));
+    }
+
+    /**
+     * Runs the stack once.
+     *
+     * @param load whether the client runs and each service is examined; otherwise the services only have to start
+     * @param whileUp gets the running cluster if all services answered
+     * @param conclusion prints the result and returns the exit code
+     */
+    private int execute(
+            boolean load,
+            BiConsumer<Cluster, ServiceStatusReport> whileUp,
+            ToIntBiFunction<ServiceStatusReport, RunFolder> conclusion)
+            throws InterruptedException {
+        Provider provider = source.ready(test.system().image(test.options()), console);
+        try (TemporaryFolder temporary = TemporaryFolder.create("check")) {
+            RunFolder folder = new RunFolder(temporary.path());
+            ServiceStatusReport report = new ServiceStatusReport(test.system(), services);
+            Runner runner =
+                    new TestExecutor(test, provider, folder, new Steps(console), Clock.system(), false).runner();
+            AtomicBoolean started = new AtomicBoolean();
+            if (!load) {
+                runner.beforeLoad(() -> {
+                    started.set(true);
+                    runner.stop();
+                });
+            }
+            runner.beforeTearDown(cluster -> {
+                if (GracefulShutdown.isEnding()) {
+                    return;
+                }
+                if (!started.get()) {
+                    report.inspect(cluster);
+                }
+                if (load ? report.passed() : started.get()) {
+                    whileUp.accept(cluster, report);
+                }
+            });
+            return GracefulShutdown.awaited(runner::stop, () -> {
+                run(runner, report);
+                return GracefulShutdown.isEnding() ? ExitCode.UNKNOWN : conclusion.applyAsInt(report, folder);
+            });
+        }
+    }
+
+    private static void run(Runner runner, ServiceStatusReport report) throws InterruptedException {
+        try {
+            runner.run();
+        } catch (RuntimeException e) {
+            if (GracefulShutdown.isEnding()) {
+                return; // The temporary directory is removed at the same time, so the run cannot store its files.
+            }
+            if (!report.isInspected()) {
+                // There was no cluster, so the message is all that is known.
+                throw e instanceof ProviderException
+                        ? new ProviderException(
+                                String.valueOf(e.getMessage()).replaceFirst("; \\S+ has the logs.*", ""), e)
+                        : e;
+            }
+            // The report shows the last lines of the logs itself, and their files are not kept.
+            String first = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            report.startFailed(first.replaceFirst("; (the last lines of|its last log lines).*", ""));
+        }
+    }
+
+    private int print(ServiceStatusReport report, RunFolder folder) {
+        if (Files.exists(folder.history())) {
+            report.add(test.workload(), RecordedHistoryReader.read(folder.history()));
+        }
+        console.line("");
+        report.lines().forEach(console::line);
+        return report.passed() ? ExitCode.VALID : ExitCode.INVALID;
+    }
+}

@@ -1,0 +1,175 @@
+package dev.faultline.compose;
+
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.store.internal.ComposeInputs;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Rewrites a Compose file so that it works in another directory and holds no secret, and finds the files that it uses. */
+final class PortableFileRewriter {
+    /** The settings whose whole value is a local path. An item of a list has an empty key. */
+    private static final Pattern PATH = Pattern.compile("services/[^/]+/((env|label)_file(/|/?/path)?|build(/context)?)"
+            + "|(configs|secrets)/[^/]+/file|volumes/[^/]+/driver_opts/device"
+            + "|x-faultline/(tls/[a-z]+-file|(password|token)/file|monitoring/alert-rules/?)");
+
+    /** Paths such as Docker's socket and the time zone are those of whichever machine runs the test. */
+    private static final Pattern OF_MACHINE =
+            Pattern.compile("/|/(dev|etc|lib|proc|run|sys|usr|var/(run|log|lib/docker))(/.*)?");
+
+    private static final Pattern WORD = Pattern.compile("[^\\s\"'=:,;]+");
+
+    private final ComposeFile file;
+    private final Path directory;
+    private final Set<String> paths = new TreeSet<>();
+    private final Set<String> secretNames = new TreeSet<>();
+    private final Map<String, String> nameOfSecret = new HashMap<>();
+    private int unnamedSecrets;
+
+    private PortableFileRewriter(ComposeFile file) {
+        this.file = file;
+        this.directory = file.project().path(".");
+    }
+
+    static ComposeInputs of(ComposeFile file, SourceFiles sources, SecretFinder secrets, RecordedVariables variables) {
+        PortableFileRewriter portable = new PortableFileRewriter(file);
+        // A secret from .env is recorded as unset.
+        Stream.concat(variables.secret().stream(), variables.unset().stream())
+                .filter(name -> !name.startsWith("COMPOSE_"))
+                .forEach(portable::addVariable);
+        Set<String> hidden = Set.copyOf(portable.secretNames);
+        Setting top = file.top()
+                .without("name")
+                .withDefault("name", file.project().name())
+                .changed(part ->
+                        part.name().equals("services") ? part.changed(PortableFileRewriter::withContext) : part);
+        String text = ResolvedYamlWriter.withVariables(secrets.masked(top, hidden, portable::rewritten));
+        return new ComposeInputs(
+                portable.directory.toString(),
+                text,
+                List.copyOf(portable.secretNames),
+                List.copyOf(portable.paths),
+                sources.paths().stream().map(portable::relative).toList());
+    }
+
+    private void addVariable(String name) {
+        String value = file.project().variables().getOrDefault(name, "");
+        if (!value.isEmpty()) {
+            secretNames.add(name);
+            nameOfSecret.putIfAbsent(value, name);
+        }
+    }
+
+    private static Setting withContext(Setting service) {
+        return !service.hasEntries()
+                ? service
+                : service.changed(part ->
+                        part.name().equals("build") && part.hasEntries() ? part.withDefault("context", ".") : part);
+    }
+
+    private String rewritten(SecretCandidate value, String masked) {
+        String text = value.setting().text();
+        return masked.equals(text) ? escaped(withRelativePaths(value)) : withVariables(text, masked);
+    }
+
+    private static String escaped(String text) {
+        return text.replace("$", "$$");
+    }
+
+    /**
+     * Replaces each mask with a variable, and uses the same variable for equal secrets. Nothing is copied from the
+     * unmasked text, so the result cannot leak a secret.
+     */
+    private String withVariables(String text, String masked) {
+        String[] parts = masked.split(Pattern.quote(Secrets.MASK), -1);
+        Matcher hidden = Pattern.compile(
+                        Stream.of(parts).map(Pattern::quote).collect(Collectors.joining("(.*?)")), Pattern.DOTALL)
+                .matcher(text);
+        boolean aligned = hidden.matches();
+        StringBuilder result = new StringBuilder(escaped(parts[0]));
+        for (int i = 1; i < parts.length; i++) {
+            String name = nameOfSecret.computeIfAbsent(
+                    aligned ? hidden.group(i) : i + text, any -> "SECRET_" + ++unnamedSecrets);
+            secretNames.add(name);
+            result.append("${").append(name).append("?}").append(escaped(parts[i]));
+        }
+        return result.toString();
+    }
+
+    private String withRelativePaths(SecretCandidate value) {
+        String key = String.join("/", value.path());
+        String text = value.setting().text();
+        if (key.startsWith("services/")
+                && !file.services().containsKey(value.path().get(1))) {
+            return text;
+        }
+        if (key.matches("services/[^/]+/volumes/") && text.matches("[./~].*:.*")) {
+            int colon = text.indexOf(':');
+            return moved(value, text.substring(0, colon)) + text.substring(colon);
+        }
+        if (key.matches("services/[^/]+/security_opt/") && text.matches("seccomp[=:].*")) {
+            return "seccomp=" + moved(value, text.substring("seccomp=".length()));
+        }
+        if (PATH.matcher(key).matches() || (key.matches("services/[^/]+/volumes//(source|src)") && !isVolume(text))) {
+            return moved(value, text);
+        }
+        if (!key.startsWith(ComposeFile.SECTION + "/")) {
+            return text;
+        }
+        // Any word of a client program or of another local command may name a file of the project.
+        return WORD.matcher(text).replaceAll(word -> Matcher.quoteReplacement(inCommand(value, word.group())));
+    }
+
+    private boolean isVolume(String name) {
+        return file.top().get("volumes").filter(Setting::hasEntries).stream()
+                .flatMap(all -> all.entries().stream())
+                .anyMatch(volume -> volume.name().equals(name));
+    }
+
+    private String inCommand(SecretCandidate value, String word) {
+        Optional<Path> path = existing(value, word)
+                .filter(found -> Files.isRegularFile(found)
+                        || word.contains("/")
+                        || (value.path().contains("local") && !word.matches("\\.+")))
+                .filter(found ->
+                        !word.matches("[/~].*") || (found.startsWith(directory) && Files.isRegularFile(found)));
+        path.map(this::relative).ifPresent(paths::add);
+        return path.filter(any -> word.startsWith("/")).map(this::relative).orElse(word);
+    }
+
+    /** Notes a path, and returns it relative to the project. */
+    private String moved(SecretCandidate value, String written) {
+        Optional<String> path = existing(value, written)
+                .filter(found -> found.startsWith(directory)
+                        || !OF_MACHINE.matcher(written).matches())
+                .map(this::relative);
+        path.ifPresent(paths::add);
+        return path.orElse(written);
+    }
+
+    private static Optional<Path> existing(SecretCandidate value, String written) {
+        try {
+            return Optional.of(value.setting().project().path(written))
+                    .filter(path -> !written.isEmpty() && (Files.isRegularFile(path) || Files.isDirectory(path)));
+        } catch (InvalidPathException e) {
+            return Optional.empty(); // The word is no path.
+        }
+    }
+
+    private String relative(Path path) {
+        Path relative = directory.relativize(path.toAbsolutePath().normalize());
+        return relative.startsWith("..") ? relative.toString() : "./" + relative;
+    }
+}

@@ -1,0 +1,220 @@
+package dev.faultline.compose;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.compose.internal.Environment;
+import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.secret.Secret;
+import dev.faultline.harness.secret.Secrets;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the secrets of a Compose file and adds them to the {@link Secrets} of the process. */
+final class SecretFinder {
+    /** How much of a secret file is read. This is enough for keys and certificate chains. */
+    private static final int FILE_BYTES_MAX = 64 * 1024;
+
+    private static final String MARKER = "Xq0Marker";
+
+    private final ComposeFile file;
+    private final Optional<Setting> written;
+    private final Set<Secret> secrets = new HashSet<>();
+    private final Set<String> givenToServices = new HashSet<>();
+
+    /** The variables that are substituted into a secret. They are masked whatever their names are. */
+    private final Map<String, String> variables = new HashMap<>();
+
+    /**
+     * The names of the project, its services and its images. A password such as {@code postgres} that equals one of
+     * them cannot be masked everywhere, because it occurs in ordinary paths and log lines.
+     */
+    private final Set<String> names = new HashSet<>();
+
+    private SecretFinder(ComposeFile file, Optional<Setting> written) {
+        this.file = file;
+        this.written = written;
+    }
+
+    static SecretFinder of(ComposeFile file, SourceFiles sources) {
+        return of(file, written(file, sources));
+    }
+
+    /** @param written the file before its variables were filled in, if that is known */
+    static SecretFinder of(ComposeFile file, Optional<Setting> written) {
+        SecretFinder found = new SecretFinder(file, written);
+        found.names.add(file.project().name());
+        for (Service service : file.services().values()) {
+            found.names.add(service.name());
+            service.at()
+                    .get("image", Setting::text)
+                    .ifPresent(image -> found.names.addAll(List.of(image.split("[/:@]"))));
+        }
+        SecretCandidate.map(file.top(), found.written, found::search);
+        file.services()
+                .values()
+                .forEach(service -> Environment.variables(service.at()).forEach(found::inContainer));
+        file.top().get("secrets").filter(Setting::hasEntries).map(Setting::entries).orElse(List.of()).stream()
+                .filter(Setting::hasEntries)
+                .forEach(found::declared);
+        return found;
+    }
+
+    /** Empty where the file's structure depends on a variable. Secrets are then found by their names and values alone. */
+    private static Optional<Setting> written(ComposeFile file, SourceFiles sources) {
+        try {
+            return Optional.of(sources.read(file.project(), new YamlLoader(any -> text -> text)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private String search(SecretCandidate scalar) {
+        String text = scalar.setting().text();
+        for (Secret.Found found : scalar.secretsIn(text)) {
+            String value = found.secret().value();
+            add(found.secret());
+            if (!scalar.path().get(0).equals(ComposeFile.SECTION) && !text.contains("://")) {
+                givenToServices.add(value);
+            }
+        }
+        Map<String, String> known = scalar.setting().project().variables();
+        for (String name : scalar.variables()) {
+            // Substitute a marker to see whether the variable becomes part of a secret. Its real value could match by
+            // chance.
+            String marked = scalar.with(other -> other.equals(name) ? MARKER : known.get(other));
+            if (scalar.secretsIn(marked).stream()
+                    .anyMatch(found -> found.secret().value().contains(MARKER))) {
+                variable(name, known.getOrDefault(name, ""));
+            }
+        }
+        return text;
+    }
+
+    private void inContainer(String name, String value) {
+        if (Secret.isName(name)) {
+            add(Secret.of(name, value));
+            givenToServices.add(value);
+        }
+        Secret.in(value).forEach(found -> add(found.secret()));
+    }
+
+    private void declared(Setting secret) {
+        Optional<String> variable =
+                secret.get("environment").filter(Setting::isText).map(Setting::text);
+        Optional<String> value = variable.map(secret.project().variables()::get);
+        value.ifPresent(text -> variable(variable.orElseThrow(), text));
+        value.or(() -> secret.get("file")
+                        .filter(Setting::isText)
+                        .map(Setting::path)
+                        .flatMap(SecretFinder::content))
+                .ifPresent(text -> {
+                    add(new Secret(secret.name(), text.strip(), true));
+                    givenToServices.add(text.strip());
+                    Secret.in(text).forEach(found -> add(found.secret()));
+                });
+    }
+
+    /** Empty for a binary file such as a key store, and for one that this user cannot read. */
+    private static Optional<String> content(Path path) {
+        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(path)) {
+            return Optional.of(new String(in.readNBytes(FILE_BYTES_MAX), UTF_8)).filter(text -> text.indexOf(0) < 0);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(path + ": cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private void variable(String name, String value) {
+        if (!value.isEmpty()) {
+            variables.put(name, value);
+            add(Secret.of(name, value));
+        }
+    }
+
+    private void add(Secret found) {
+        boolean anywhere =
+                found.anywhere() && found.value().length() >= Secret.LENGTH_MIN && !names.contains(found.value());
+        Secret secret = new Secret(found.name(), found.value(), anywhere);
+        secrets.add(secret);
+        Secrets.add(secret);
+    }
+
+    /** The file before its variables were filled in, if that is known. */
+    Optional<Setting> asWritten() {
+        return written;
+    }
+
+    /** Adds the secrets of a variable that the file or a client program reads. */
+    void addVariable(String name, String value) {
+        if (Secret.isName(name)) {
+            variable(name, value);
+        }
+        Secret.in(value).forEach(found -> add(found.secret()));
+    }
+
+    /** Whether a variable that was added is a secret or contains one. */
+    boolean isSecret(String name, String value) {
+        return variables.containsKey(name)
+                || !Secret.in(value).isEmpty()
+                || secrets.stream()
+                        .filter(Secret::anywhere)
+                        .anyMatch(secret -> value.contains(secret.value())
+                                || Secret.decoded(value).orElse("").contains(secret.value()));
+    }
+
+    /** The value of the setting {@code password} or {@code token}, which is a secret wherever it comes from. */
+    String password(Setting setting) {
+        String value = PasswordSetting.read(setting, file);
+        add(Secret.of(setting.name(), value));
+        return value;
+    }
+
+    /** Whether a service gets exactly this as a secret, and not as part of a URL. */
+    boolean isGivenToService(String value) {
+        return givenToServices.contains(value);
+    }
+
+    /** The values that a password in the client's URL may have come from. */
+    Stream<String> candidates() {
+        Stream<String> given = givenToServices.stream().flatMap(value -> {
+            String encoded = URLEncoder.encode(value, UTF_8);
+            return Stream.of(value, encoded, encoded.replace("+", "%20"));
+        });
+        return Stream.concat(given, variables.values().stream()).filter(value -> !value.isEmpty());
+    }
+
+    /** The file as plain lists and maps, with its secrets masked. */
+    @Nullable
+    Object masked() {
+        return masked(file.top(), Set.of(), (scalar, masked) -> masked);
+    }
+
+    /**
+     * @param hidden further variables whose values are masked
+     * @param change gets each text and its masked form, and returns what the result has in its place
+     */
+    @Nullable
+    Object masked(Setting top, Set<String> hidden, BiFunction<SecretCandidate, String, String> change) {
+        return SecretCandidate.map(top, written, scalar -> {
+            Map<String, String> known = scalar.setting().project().variables();
+            String text = scalar.with(
+                    name -> variables.containsKey(name) || hidden.contains(name) ? Secrets.MASK : known.get(name));
+            return change.apply(scalar, Secrets.mask(text, scalar.secretsIn(text)));
+        });
+    }
+}

@@ -1,0 +1,98 @@
+package dev.faultline.compose.internal;
+
+import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.cluster.internal.ShortProcess;
+import dev.faultline.harness.internal.TimeoutScaling;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A {@code docker} command that finds, pulls or builds an image.
+ *
+ * @param environment variables that it gets in addition to those of this process
+ * @param input what it reads from its standard input
+ * @param expected what it has to print, besides exiting with 0
+ */
+public record DockerImageCli(List<String> words, Map<String, String> environment, String input, String expected) {
+    private static final int LINES_SHOWN = 8;
+
+    /** A failed step is followed by an excerpt of the Dockerfile, which would push its output out of the last lines. */
+    private static final Pattern NOISE =
+            Pattern.compile("\\s*|-{6,}|\\S*Dockerfile\\S*:\\d+| +\\d+ \\|.*| ---> .*|Removing intermediate .*");
+
+    private static final Map<String, String> ARCHITECTURES =
+            Map.of("x86_64", "amd64", "x86-64", "amd64", "aarch64", "arm64", "i386", "386", "armhf", "arm");
+
+    /** Succeeds if Docker has the image, for that platform if one is given. */
+    static DockerImageCli find(String image, Optional<String> platform) {
+        String format = platform.isEmpty() ? "{{.Id}}" : "{{.Architecture}}";
+        return new DockerImageCli(
+                List.of("docker", "image", "inspect", "--format", format, image),
+                Map.of(),
+                "",
+                platform.map(DockerImageCli::architecture).orElse(""));
+    }
+
+    static DockerImageCli pull(String image, Optional<String> platform) {
+        List<String> words = new ArrayList<>(List.of("docker", "pull", "--quiet"));
+        platform.ifPresent(given -> words.addAll(List.of("--platform", given)));
+        words.add(image);
+        return new DockerImageCli(words, Map.of(), "", "");
+    }
+
+    /** A platform is {@code [os/]architecture[/variant]}, or {@code os} alone. */
+    private static String architecture(String platform) {
+        String name =
+                platform.toLowerCase(Locale.ROOT).replaceFirst("^linux/?", "").replaceFirst("/.*", "");
+        return ARCHITECTURES.getOrDefault(name, name);
+    }
+
+    /** BuildKit prints steps with the values of build arguments, which may be passwords. */
+    private String withoutArguments(String output) {
+        String text = output;
+        // A private key has several lines, and a long value may contain a short one.
+        List<Map.Entry<String, String>> lines = environment.entrySet().stream()
+                .flatMap(
+                        argument -> argument.getValue().lines().map(line -> Map.entry(argument.getKey(), line.strip())))
+                .filter(line -> line.getValue().length() > 3)
+                .sorted(Comparator.comparingInt(line -> -line.getValue().length()))
+                .toList();
+        for (Map.Entry<String, String> line : lines) {
+            text = text.replace(line.getValue(), "${" + line.getKey() + "}");
+        }
+        return text;
+    }
+
+    /** Runs it, and returns why it failed; empty if it succeeded. */
+    Optional<String> run() throws IOException, InterruptedException {
+        return run(TimeoutScaling.IMAGE);
+    }
+
+    Optional<String> run(Duration limit) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        Shell.Result result =
+                ShortProcess.run(builder, limit, input, Integer.MAX_VALUE).result();
+        if (result.timedOut()) {
+            return Optional.of("docker " + words.get(1) + " " + result.summary(limit));
+        }
+        List<String> lines = result.out()
+                .lines()
+                .filter(line -> !NOISE.matcher(line).matches())
+                .toList();
+        String last = String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
+        if (!result.ok()) {
+            return Optional.of("docker " + words.get(1) + " failed: " + withoutArguments(last));
+        }
+        return expected.isEmpty() || lines.contains(expected)
+                ? Optional.empty()
+                : Optional.of("the local image is for " + last + ", not for " + expected);
+    }
+}

@@ -1,0 +1,249 @@
+package dev.faultline.kubernetes.internal.system;
+
+import dev.faultline.compose.ForeignServices;
+import dev.faultline.compose.internal.init.StackObserver;
+import dev.faultline.compose.internal.init.UnclearStackException;
+import dev.faultline.compose.yaml.Project;
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.kubernetes.internal.cluster.TestedSystem;
+import dev.faultline.kubernetes.internal.pods.ApiRequests;
+import dev.faultline.kubernetes.internal.safety.KubeContextSelector;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The settings that {@code init} writes for manifests. */
+public final class InitSettingsDraft {
+    private static final Pattern MANIFEST = Pattern.compile("(?m)^\\{?\\s?\"?apiVersion\"?:");
+    private static final Pattern USER = Pattern.compile("(?m)^user: \"?\\$\\{(\\w+)}\"?");
+    private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$\\{(\\w+)}");
+
+    /**
+     * Matches the comment that asks for a setup step. Charts usually connect their servers in generic scripts, from
+     * which init cannot tell whether a step is missing.
+     */
+    private static final Pattern SETUP = Pattern.compile(
+            "To do: (add the setting once, with a command that connects the servers of \\S+) init found no container that does this\\.");
+
+    private static final Pattern PASSWORD = Pattern.compile("password: \\{service: (.*), variable: (\\w+)}");
+
+    /** Manifests do not show which pods an operator will create. */
+    private static final String FOR_OPERATOR = """
+        # An operator creates the pods of %s, so its documentation has the values for these settings.
+        pods:
+          # Fill in the labels of the servers' pods, and their number.
+          db: {selector: "app=%s", count: 3}
+        # Fill in the label of the leader's pod, or remove this setting.
+        leader: {label: role=primary}
+        # Fill in your client and its port. A login can come from a Secret, as in password: {secret: NAME, key: password}.
+        client: [./my-client, "{host}", "{port}"]
+        port: 8080
+        tests:
+          # Checks that the system serves again after its pods are replaced and its processes are killed.
+          survives-crashes: {faults: [kill]}
+          # Checks that it serves while it has a quorum and afterwards, when pods freeze or are cut off.
+          survives-stalls: {faults: [pause, partition]}
+        """;
+
+    private final Path path;
+    private final List<Path> values;
+    private final Project project;
+    private final List<HasMetadata> objects;
+    private final List<WorkloadSummary> sets;
+    private final WorkloadsToCompose compose;
+
+    private InitSettingsDraft(Path path, List<Path> values, List<String> capabilities) {
+        this.path = path;
+        this.values = values;
+        this.project = SystemDescription.project(path, Map.of());
+        this.objects = ManifestReader.read(path, values, capabilities, TestedSystem.SOME_NAMESPACE);
+        this.sets = WorkloadSummary.among(objects).stream()
+                .filter(set -> !set.outline().replicas().isEmpty())
+                .toList();
+        this.compose = new WorkloadsToCompose(objects, sets);
+    }
+
+    /** Whether the path is a manifest, a directory or a packed chart, and so is no Compose file. */
+    public static boolean appliesTo(Path path) {
+        return Files.isDirectory(path)
+                || (Files.isRegularFile(path)
+                        && (HelmRenderer.isChart(path)
+                                || MANIFEST.matcher(content(path)).find()));
+    }
+
+    private static String content(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** The settings file that belongs to these manifests, if there is one. */
+    public static Optional<Path> existing(Path path) {
+        return Optional.of(ManifestReader.settingsOf(path)).filter(Files::exists);
+    }
+
+    /** Whether the path leads to manifests that have their settings beside them. */
+    public static boolean existsFor(Path path) {
+        return existing(path).isPresent() && appliesTo(path);
+    }
+
+    /**
+     * Writes the settings file that belongs to these manifests, and returns its path.
+     *
+     * @throws IllegalArgumentException in one line if the manifests cannot be read or the file exists
+     */
+    public static Path write(Path path, List<Path> values) throws IOException {
+        Path file = ManifestReader.settingsOf(path);
+        if (Files.exists(file)) {
+            throw new IllegalArgumentException(file + ": already exists");
+        }
+        return Files.writeString(
+                file, new InitSettingsDraft(path, values, List.of()).guessed(), StandardOpenOption.CREATE_NEW);
+    }
+
+    private String guessed() {
+        if (!sets.isEmpty()) {
+            return finished(ForeignServices.draft(compose.text(), compose.copyable(), project));
+        }
+        return objects.stream()
+                .filter(GenericKubernetesResource.class::isInstance)
+                .findFirst()
+                .map(custom -> FOR_OPERATOR.formatted(
+                        ApiRequests.title(custom), custom.getMetadata().getName()))
+                .map(this::withSubject)
+                .orElseThrow(this::noWorkloads);
+    }
+
+    private IllegalArgumentException noWorkloads() {
+        return new IllegalArgumentException(path + ": has " + ManifestReader.withoutWorkload(objects)
+                + (HelmRenderer.isChart(path)
+                        ? "; enable a workload with --values"
+                        : "; name the manifests of a workload that has replicas, or write the setting pods by hand"));
+    }
+
+    /** Variables of pods do not exist where Faultline runs. */
+    private String withSecrets(String draft) {
+        String text = USER.matcher(draft)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        "user: " + compose.inSecret(found.group(1)).orElse("${" + found.group(1) + "}")));
+        return text
+                + VARIABLE.matcher(text)
+                        .results()
+                        .map(found -> found.group(1))
+                        .distinct()
+                        .map(name -> "# To do: set the variable " + name + " in your environment"
+                                + compose.inSecret(name)
+                                        .map(source -> ", to the value of " + source)
+                                        .orElse("") + ".\n")
+                        .collect(Collectors.joining());
+    }
+
+    /** Makes each test name the manifests, and the first one replace a pod too. The choice of the cluster stays with the user. */
+    private String withSubject(String draft) {
+        String subject = "system: " + relative(path)
+                + (values.isEmpty()
+                        ? ""
+                        : ", values: " + values.stream().map(this::relative).toList());
+        return draft.replace("{faults: [kill", "{faults: [pod-delete, kill")
+                .replace("{faults: ", "{" + subject + ", faults: ");
+    }
+
+    private String relative(Path file) {
+        Path directory = ManifestReader.settingsOf(path)
+                .toAbsolutePath()
+                .resolveSibling(".")
+                .normalize();
+        String text = "./" + directory.relativize(file.toAbsolutePath().normalize());
+        return "'" + text.replace("'", "''").replace("$", "$$") + "'";
+    }
+
+    private boolean isGuess(String text) {
+        try {
+            return text.equals(guessed());
+        } catch (UnclearStackException e) {
+            return false;
+        }
+    }
+
+    /** Turns the lines of a Compose section into the settings file. */
+    private String finished(String section) {
+        String draft = PASSWORD.matcher(SETUP.matcher(section.replaceAll("(?m)^  ", ""))
+                        .replaceAll("Unless the pods do this by themselves, $1"))
+                .replaceAll(found ->
+                        Matcher.quoteReplacement("password: " + compose.password(found.group(1), found.group(2))));
+        return withSecrets(withSubject(draft.replace("init --check", "init --observe")))
+                + compose.entryService(draft, project)
+                        .map(name -> "service: " + name + "  # Guess: clients connect through this Service.\n")
+                        .orElse("");
+    }
+
+    /** The settings that {@code init --observe} writes, and the system that it deploys in order to do so. */
+    public static final class Observed {
+        private final InitSettingsDraft draft;
+        private final StackObserver observer;
+        private final SystemUnderTest candidate;
+
+        /** @param paths the user's candidates for the client's request */
+        public Observed(SystemRequest request, List<String> paths) {
+            Path path = Path.of(request.system());
+            List<String> capabilities = request.capabilities(Optional.of(KubeContextSelector.client(request.choice())));
+            draft = new InitSettingsDraft(path, request.values(), capabilities);
+            if (draft.sets.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "--observe: needs a StatefulSet or Deployment, and " + path + " has none");
+            }
+            observer = ForeignServices.observer(draft.compose.text(), draft.compose.copyable(), draft.project, paths);
+            Setting section = ForeignServices.parse(observer.trial(true), path.toString(), draft.project);
+            candidate = request.build(client -> SystemDescription.ofFiles(
+                    path, request.values(), capabilities, Optional.of(section), draft.project));
+            Map<String, String> unsupported =
+                    candidate.ownProvider().orElseThrow().lacking(List.of("pause", "kill"));
+            Stream.of("pause", "kill")
+                    .filter(unsupported::containsKey)
+                    .findFirst()
+                    .ifPresent(kind -> {
+                        throw new IllegalArgumentException(
+                                "--observe: needs the fault " + kind + ", but " + unsupported.get(kind));
+                    });
+        }
+
+        public StackObserver observer() {
+            return observer;
+        }
+
+        public SystemUnderTest trial() {
+            return candidate;
+        }
+
+        public Path file() {
+            return ManifestReader.settingsOf(draft.path);
+        }
+
+        public String text() {
+            return draft.finished(observer.section());
+        }
+
+        /** Writes the file, or replaces one that plain {@code init} wrote. Returns false if the user has changed that. */
+        public boolean save() throws IOException {
+            if (Files.exists(file()) && !draft.isGuess(Files.readString(file()))) {
+                return false;
+            }
+            Files.writeString(file(), text());
+            return true;
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package dev.faultline.clients.internal.http;
+
+import dev.faultline.checkers.history.Keyword;
+import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
+import dev.faultline.clients.internal.http.RetryingSender.Sent;
+import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.client.internal.RenewsLogin;
+import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.store.internal.ReplyLog;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs one process's operations as HTTP requests.
+ *
+ * @param endpoints the workload's operations, by function
+ * @param added the elements that the processes of the run have sent to a set
+ * @param versioned present for a register whose read captures a version
+ */
+record OperationExecutor(
+        Map<String, DeclaredOperation> endpoints,
+        RetryingSender sender,
+        Duration timeout,
+        AddedElements added,
+        Optional<VersionedWrites> versioned,
+        ReplyLog log)
+        implements ClientProcess, RenewsLogin, TimedOutConnectionHolder.Source {
+    private static final Keyword ATTEMPTS = Keyword.of("attempts");
+
+    @Override
+    public Completion invoke(Invocation invocation) throws InterruptedException {
+        String id = invocation.id();
+        String traceparent = sender.startTrace(id);
+        Completion completion = complete(invocation);
+        List<Reply> replies = sender.takeReplies();
+        DeclaredOperation endpoint = endpoints.get(function(invocation));
+        if (endpoint != null && !invocation.function().equals(OperationSignature.PROBE)) {
+            RequestTemplate request = endpoint.template();
+            log.add(
+                    invocation,
+                    new ReplyLog.Entry(
+                            request.uses(OperationSignature.ID) && !request.uses("account") ? id : "",
+                            request.headers().containsKey(RetryingSender.TRACEPARENT) ? "" : traceparent,
+                            replies.stream().map(Reply::exchange).collect(Collectors.joining(", then "))));
+        }
+        return completion;
+    }
+
+    /** A history records the deletion of a register as a write of nil. */
+    private static String function(Invocation invocation) {
+        boolean deletes = invocation.function().equals("write")
+                && invocation.value() instanceof List<?> keyed
+                && keyed.get(1) == null;
+        return deletes ? "delete" : invocation.function();
+    }
+
+    /** Performs the operation, and leaves its replies with the sender. */
+    Completion complete(Invocation invocation) throws InterruptedException {
+        DeclaredOperation endpoint = endpoints.get(function(invocation));
+        if (endpoint == null) {
+            return Completion.fail(invocation.value(), "not sent: the client declares no " + function(invocation));
+        }
+        Map<String, Object> values = placeholders(endpoint, invocation);
+        if (endpoint.signature().name().equals("set.add")) {
+            Object element = Objects.requireNonNull(values.get("value"));
+            added.sending(element);
+            Completion completion = perform(endpoint, invocation, values);
+            added.completed(element, completion.outcome(), sender.clock().nanos());
+            return completion;
+        }
+        if (!endpoint.template().uses("account")) {
+            return perform(endpoint, invocation, values);
+        }
+        for (Map.Entry<?, ?> account : ((Map<?, ?>) Objects.requireNonNull(invocation.value())).entrySet()) {
+            Invocation one = new Invocation((Long) account.getKey(), 0, -1, invocation.function(), null);
+            values.putAll(Map.of(
+                    "account", account.getKey(), "balance", account.getValue(), OperationSignature.ID, one.id()));
+            Completion opened = perform(endpoint, invocation, values);
+            if (opened.outcome() != Completion.Outcome.OK) {
+                return opened;
+            }
+        }
+        return Completion.ok(invocation.value());
+    }
+
+    /** The operations' values are described in the manual's page on the client protocol. */
+    private static Map<String, Object> placeholders(DeclaredOperation endpoint, Invocation invocation) {
+        Map<String, Object> values = new HashMap<>(Map.of("key", "0"));
+        values.put(OperationSignature.ID, invocation.id());
+        if (endpoint.pages().style() != PagedReader.Style.SINGLE) {
+            values.putAll(endpoint.pages().start());
+        }
+        Object argument = invocation.value();
+        if (argument instanceof List<?> keyed) {
+            values.put("key", keyed.get(0));
+            argument = keyed.get(1);
+        }
+        if (argument instanceof List<?> change) {
+            values.putAll(Map.of("old", change.get(0), "value", change.get(1)));
+        } else if (argument instanceof Map<?, ?> fields && invocation.function().equals("transfer")) {
+            fields.forEach((name, value) -> values.put(((Keyword) name).name(), value));
+        } else if (argument != null) {
+            values.put(argument instanceof Map ? "balances" : "value", argument);
+        }
+        return values;
+    }
+
+    /** When an operation that begins now times out, on the clock. */
+    long deadline() {
+        return sender.clock().nanos() + timeout.toNanos();
+    }
+
+    private Completion perform(DeclaredOperation endpoint, Invocation invocation, Map<String, Object> values)
+            throws InterruptedException {
+        long deadline = deadline();
+        Sent sent = versioned.isPresent() && versioned.get().handles(endpoint)
+                ? versioned.get().send(endpoint, values, deadline)
+                : sender.send(endpoint, values, deadline);
+        Object argument = invocation.value();
+        try {
+            endpoint.requireCovered(sent);
+            return switch (sent.meaning()) {
+                case OK ->
+                    Completion.ok(
+                            endpoint.signature().hasResult()
+                                    ? keyed(argument, result(endpoint, values, sent, deadline))
+                                    : withAttempts(argument, sent.attempts()));
+                case ABSENT -> Completion.ok(keyed(argument, absent(endpoint)));
+                case REJECTED ->
+                    Completion.fail(
+                            argument, Objects.requireNonNull(OperationSignature.REJECTIONS.get(invocation.function())));
+                case FAILED, EXPIRED -> Completion.fail(argument, sent.error());
+                case UNKNOWN -> Completion.info(argument, sent.error() + loginAdvice(endpoint, sent));
+            };
+        } catch (MissingPage e) {
+            return Completion.info(argument, String.valueOf(e.getMessage()));
+        } catch (UnusableReply e) {
+            String name = endpoint.signature().name();
+            return Completion.info(
+                    argument,
+                    TakesOperations.UNREAD_REPLY + name + ": " + e.getMessage() + loginAdvice(endpoint, sent));
+        }
+    }
+
+    private static String loginAdvice(DeclaredOperation endpoint, Sent sent) {
+        Reply reply = sent.reply();
+        return reply != null
+                        && (reply.status() == 403 || reply.status() / 100 == 3)
+                        && endpoint.outcomes().meanings().containsValue(Meaning.EXPIRED)
+                ? " (if the login has expired, set login.expired: " + reply.status() + ")"
+                : "";
+    }
+
+    private Object result(DeclaredOperation endpoint, Map<String, Object> values, Sent sent, long deadline)
+            throws UnusableReply, MissingPage, InterruptedException {
+        Reply reply = sent.whole();
+        if (versioned.isPresent()) {
+            return versioned.get().remember(values, reply);
+        }
+        return switch (endpoint.signature().section()) {
+            case "set" -> elements(endpoint, values, reply, deadline);
+            case "bank" -> endpoint.results().balances(reply);
+            case "unique-ids" -> endpoint.results().id(reply);
+            default -> endpoint.results().number(reply);
+        };
+    }
+
+    private List<Long> elements(DeclaredOperation endpoint, Map<String, Object> values, Reply first, long deadline)
+            throws UnusableReply, MissingPage, InterruptedException {
+        PagedReader pages = endpoint.pages();
+        List<Long> all = pages.read(endpoint.results(), values, first, added, next -> page(endpoint, next, deadline));
+        pages.requireWhole(first, all, added, deadline - timeout.toNanos());
+        return all.stream().sorted().toList();
+    }
+
+    private Reply page(DeclaredOperation endpoint, Map<String, Object> values, long deadline)
+            throws MissingPage, InterruptedException {
+        Sent sent = sender.send(endpoint, values, deadline);
+        Reply reply = sent.reply();
+        if (sent.meaning() != Meaning.OK && (reply == null || !endpoint.pages().isPastTheEnd(reply))) {
+            boolean late = sender.clock().nanos() >= deadline;
+            throw new MissingPage(
+                    late
+                            ? "the pages did not end within --op-timeout; raise it, or request larger pages"
+                            : "a page after the first failed: " + sent.error());
+        }
+        return sent.whole();
+    }
+
+    private static @Nullable Object absent(DeclaredOperation endpoint) {
+        return switch (endpoint.signature().section()) {
+            case "set" -> List.of();
+            case "counter" -> 0L;
+            default -> null;
+        };
+    }
+
+    private static @Nullable Object keyed(@Nullable Object argument, @Nullable Object result) {
+        return argument instanceof List<?> keyed
+                ? Collections.unmodifiableList(Arrays.asList(keyed.get(0), result))
+                : result;
+    }
+
+    /** A counterexample can then point to the transfers that were sent more than once. */
+    private static @Nullable Object withAttempts(@Nullable Object argument, int attempts) {
+        if (attempts == 1 || !(argument instanceof Map<?, ?> fields)) {
+            return argument;
+        }
+        Map<Object, Object> noted = new LinkedHashMap<>(fields);
+        noted.put(ATTEMPTS, (long) attempts);
+        return noted;
+    }
+
+    @Override
+    public void renewLogin() {
+        sender.session().ifPresent(LoginSession::renew);
+    }
+
+    @Override
+    public void handOverTo(TimedOutConnectionHolder overdue) {
+        sender.connection().handOverTo(overdue);
+    }
+
+    @Override
+    public void close() {
+        sender.connection().close();
+        log.flush();
+    }
+}

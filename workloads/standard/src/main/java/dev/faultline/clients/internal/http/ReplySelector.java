@@ -1,0 +1,115 @@
+package dev.faultline.clients.internal.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A place in a reply: {@code header NAME}, {@code cookie NAME}, or in a JSON body a JSON Pointer (RFC 6901) or a JSONPath
+ * (RFC 9535) of names, indexes and wildcards.
+ *
+ * <p>JSONPath normally skips whatever does not match, so a misspelled name gives an empty list, which looks like an
+ * empty set. Here every step must match for every item, or the selector finds nothing at all.
+ */
+record ReplySelector(String text, List<Step> steps) {
+    static final ReplySelector WHOLE = new ReplySelector("$", List.of());
+
+    private static final Pattern IN_HEAD = Pattern.compile("(header|cookie)\\s+([\\w!#$%&'*+.^`|~-]+)");
+    private static final Pattern PATH_STEP = Pattern.compile(
+            "\\.([\\p{L}\\w-]+)|\\['([^'\\\\]*)']|\\[\"([^\"\\\\]*)\"]|\\[(-?\\d{1,9})]|\\.\\*|\\[\\*]");
+
+    /** A member's name or an array index; empty for the wildcard. */
+    record Step(Optional<String> name) {}
+
+    /** @throws IllegalArgumentException if the text has none of these forms */
+    static ReplySelector of(String text) {
+        if (IN_HEAD.matcher(text).matches()) {
+            return new ReplySelector(text, List.of());
+        }
+        if (text.startsWith("/")) {
+            return new ReplySelector(
+                    text,
+                    Stream.of(text.substring(1).split("/", -1))
+                            .map(name ->
+                                    new Step(Optional.of(name.replace("~1", "/").replace("~0", "~"))))
+                            .toList());
+        }
+        List<Step> steps = new ArrayList<>();
+        Matcher step = PATH_STEP.matcher(text);
+        int end = 1;
+        while (text.startsWith("$") && step.region(end, text.length()).lookingAt()) {
+            steps.add(new Step(Stream.of(1, 2, 3, 4)
+                    .flatMap(group -> Stream.ofNullable(step.group(group)))
+                    .findFirst()));
+            end = step.end();
+        }
+        if (!text.startsWith("$") || end < text.length()) {
+            throw new IllegalArgumentException("\"" + text + "\" must be a JSON Pointer such as /data/0/id, a"
+                    + " JSONPath of names, indexes and * such as $.items[*].id, header NAME or cookie NAME");
+        }
+        return new ReplySelector(text, List.copyOf(steps));
+    }
+
+    boolean isInBody() {
+        return text.startsWith("/") || text.startsWith("$");
+    }
+
+    /** A header has no types, so one that looks like a whole number becomes one. */
+    Optional<JsonNode> find(Reply reply) {
+        if (isInBody()) {
+            return find(reply.content());
+        }
+        String name = text.replaceFirst("\\w+\\s+", "");
+        Stream<String> values = text.startsWith("header")
+                ? reply.header(name).stream()
+                : reply.header("set-cookie").stream()
+                        .filter(cookie -> cookie.startsWith(name + "="))
+                        .map(cookie -> cookie.substring(name.length() + 1).replaceFirst(";.*", ""));
+        return values.reduce((earlier, later) -> later)
+                .map(value -> value.matches("0|[1-9]\\d{0,17}")
+                        ? JsonNodeFactory.instance.numberNode(Long.parseLong(value))
+                        : JsonNodeFactory.instance.textNode(value));
+    }
+
+    /** The value at this place. A path with wildcards gives one flat array. */
+    Optional<JsonNode> find(JsonNode document) {
+        List<JsonNode> nodes = List.of(document);
+        for (Step step : steps) {
+            List<JsonNode> next = new ArrayList<>();
+            for (JsonNode node : nodes) {
+                JsonNode child = step.name().map(name -> child(node, name)).orElse(node);
+                if (!node.isContainerNode() || child.isMissingNode()) {
+                    return Optional.empty();
+                } else if (step.name().isPresent()) {
+                    next.add(child);
+                } else {
+                    node.forEach(next::add);
+                }
+            }
+            nodes = next;
+        }
+        boolean many = steps.stream().anyMatch(step -> step.name().isEmpty());
+        return Optional.of(many ? new ArrayNode(JsonNodeFactory.instance, nodes) : nodes.get(0));
+    }
+
+    /** @param setting the name of the setting that holds this selector */
+    JsonNode need(JsonNode document, String setting) throws UnusableReply {
+        return find(document)
+                .orElseThrow(() -> new UnusableReply(
+                        setting + ": there is nothing at " + text + " in " + Reply.excerpt(document)));
+    }
+
+    private static JsonNode child(JsonNode node, String name) {
+        if (!node.isArray() || !name.matches("-?\\d{1,9}")) {
+            return node.path(name);
+        }
+        int index = Integer.parseInt(name);
+        return node.path(index < 0 ? node.size() + index : index);
+    }
+}

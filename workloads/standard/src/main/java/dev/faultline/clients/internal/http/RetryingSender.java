@@ -1,0 +1,202 @@
+package dev.faultline.clients.internal.http;
+
+import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
+import dev.faultline.harness.client.DefiniteFailure;
+import dev.faultline.harness.time.Clock;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Sends one process's requests, repeats them where that is sound, and decides what all attempts together mean. */
+final class RetryingSender {
+    static final String TRACEPARENT = "traceparent";
+
+    /** Another process's new credentials may have expired as well by the time that this one uses them. */
+    private static final int LOGINS_MAX = 3;
+
+    private static final int REPLIES_KEPT = 3;
+
+    /** A request that hangs must leave time to send it again. */
+    private static final int ATTEMPTS_THAT_FIT = 3;
+
+    private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long PAUSE_NANOS_MAX = Duration.ofMillis(250).toNanos();
+
+    private final Connection connection;
+    private final Clock clock;
+    private final Optional<LoginSession> session;
+    private final boolean resends;
+    private final List<Reply> replies = new ArrayList<>();
+    private String traceparent = "";
+
+    /**
+     * The outcome of a request.
+     *
+     * @param reply the last reply, if there was one
+     * @param problem describes a transport error or several attempts; otherwise empty
+     */
+    record Sent(Meaning meaning, @Nullable Reply reply, String problem, int attempts) {
+        static Sent failed(String problem) {
+            return new Sent(Meaning.FAILED, null, problem, 1);
+        }
+
+        /** The reply of a successful request, unless the connection ended in the middle of its body. */
+        Reply whole() throws MissingPage {
+            Reply whole = Objects.requireNonNull(reply);
+            if (whole.isCut() && whole.hasBody()) {
+                throw new MissingPage(error());
+            }
+            return whole;
+        }
+
+        String error() {
+            if (problem.isEmpty()
+                    && reply != null
+                    && meaning != Meaning.FAILED
+                    && reply.status() / 100 == 2
+                    && reply.isCut()) {
+                return "no complete reply: the connection was closed after " + reply;
+            }
+            return problem.isEmpty() ? String.valueOf(reply) : problem;
+        }
+    }
+
+    /** @param resends whether a write with an idempotency key is sent again after an unknown outcome */
+    RetryingSender(Connection connection, Clock clock, Optional<LoginSession> session, boolean resends) {
+        this.connection = connection;
+        this.clock = clock;
+        this.session = session;
+        this.resends = resends;
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    Optional<LoginSession> session() {
+        return session;
+    }
+
+    /**
+     * Makes the following requests one trace of W3C Trace Context, and returns their header. The trace is marked as
+     * sampled, because a server that follows its caller's decision would otherwise record nothing.
+     *
+     * @param id the operation's UUID, whose digits become the trace ID
+     */
+    String startTrace(String id) {
+        String trace = id.replace("-", "");
+        traceparent = "00-" + trace + "-" + trace.substring(16) + "-01";
+        return traceparent;
+    }
+
+    /** The first reply and the last ones since this method was last called. The replies to logins are never among them. */
+    List<Reply> takeReplies() {
+        List<Reply> taken = List.copyOf(replies);
+        replies.clear();
+        return taken;
+    }
+
+    /** The outcome is never {@link Meaning#EXPIRED}. */
+    Sent send(DeclaredOperation endpoint, Map<String, Object> values, long deadline) throws InterruptedException {
+        return resends && endpoint.hasIdempotencyKey() && endpoint.signature().changesData()
+                ? untilKnown(endpoint, values, deadline)
+                : once(endpoint, values, deadline);
+    }
+
+    /**
+     * Lets the server execute the request at most once. A request that it refused for its credentials was not executed, and
+     * is repeated after a new login. Whatever becomes of a login, the request itself has then had no effect.
+     */
+    private Sent once(DeclaredOperation endpoint, Map<String, Object> values, long deadline)
+            throws InterruptedException {
+        LoginSession login = session.filter(one -> one.isNeededBy(endpoint)).orElse(null);
+        if (login == null) {
+            return kept(exchange(endpoint.request(values), endpoint.outcomes(), deadline));
+        }
+        for (int logins = 1; ; logins++) {
+            Map<String, Object> credentials;
+            try {
+                credentials = login.credentials(this, deadline);
+            } catch (DefiniteFailure | UnusableReply e) {
+                return Sent.failed("not applied, the login failed: " + e.getMessage());
+            }
+            Map<String, Object> all = new HashMap<>(values);
+            all.putAll(credentials);
+            Sent sent = kept(exchange(endpoint.request(all), endpoint.outcomes(), deadline));
+            if (sent.meaning() != Meaning.EXPIRED) {
+                return sent;
+            }
+            login.expire(credentials);
+            if (logins == LOGINS_MAX) {
+                return Sent.failed("refused even after a new login: " + sent.error());
+            }
+        }
+    }
+
+    private Sent kept(Sent sent) {
+        if (sent.reply() != null) {
+            if (replies.size() == REPLIES_KEPT) {
+                replies.remove(1);
+            }
+            replies.add(sent.reply());
+        }
+        return sent;
+    }
+
+    Sent exchange(PreparedRequest request, ReplyClassifier outcomes, long deadline) {
+        try {
+            boolean traced = !traceparent.isEmpty() && !request.hasHeader(TRACEPARENT);
+            Reply reply = connection.send(traced ? request.withHeader(TRACEPARENT, traceparent) : request, deadline);
+            return new Sent(outcomes.of(reply), reply, "", 1);
+        } catch (DefiniteFailure e) {
+            return Sent.failed(String.valueOf(e.getMessage()));
+        } catch (SocketTimeoutException e) {
+            return new Sent(Meaning.UNKNOWN, null, "no complete reply in the time that --op-timeout allows", 1);
+        } catch (IOException e) {
+            return new Sent(
+                    Meaning.UNKNOWN, null, "no complete reply: " + (e.getMessage() == null ? e : e.getMessage()), 1);
+        }
+    }
+
+    /**
+     * Repeats the same request after an unknown outcome, until it succeeds, is rejected or runs out of time. Only a
+     * success settles the outcome: a later failure or rejection says nothing about the earlier attempt, which may have
+     * taken effect or may still do so.
+     */
+    private Sent untilKnown(DeclaredOperation endpoint, Map<String, Object> values, long deadline)
+            throws InterruptedException {
+        long eachNanos = (deadline - clock.nanos()) / ATTEMPTS_THAT_FIT;
+        Sent first = once(endpoint, values, clock.nanos() + eachNanos);
+        if (first.meaning() != Meaning.UNKNOWN) {
+            return first;
+        }
+        Sent last = first;
+        int attempts = 1;
+        for (long pause = FIRST_PAUSE_NANOS;
+                last.meaning() != Meaning.REJECTED
+                        && clock.nanos() + 2 * pause < deadline
+                        && !Thread.currentThread().isInterrupted();
+                pause = Math.min(2 * pause, PAUSE_NANOS_MAX)) {
+            clock.pause(pause);
+            last = once(endpoint, values, Math.min(deadline, clock.nanos() + eachNanos));
+            attempts++;
+            if (last.meaning() == Meaning.OK || last.meaning() == Meaning.ABSENT) {
+                return new Sent(last.meaning(), last.reply(), "", attempts);
+            }
+        }
+        String error =
+                first.error() + (attempts == 1 ? "" : "; the last of " + attempts + " attempts: " + last.error());
+        return new Sent(Meaning.UNKNOWN, last.meaning() == Meaning.UNKNOWN ? last.reply() : null, error, attempts);
+    }
+
+    Connection connection() {
+        return connection;
+    }
+}
