@@ -39,7 +39,7 @@ public final class CrashImagePicture {
             long from = end;
             // A bar reaches to the next call. The pages of one write have the same time, but each needs its own place.
             end = Math.max(from + 1, i + 1 < drawn.size() ? drawn.get(i + 1).nanos() : failure.nanos());
-            String label = call.text().replace(" of " + call.file(), "").replaceFirst("^the ", "");
+            String label = call.text().replace(" of " + call.file(), "").replaceAll("^the |( \\(|, ).*", "");
             TimelineMark mark = new TimelineMark(look(call), call.file(), from, end, label);
             if (call.state() == State.SYNCED) {
                 lanes.add(mark);
