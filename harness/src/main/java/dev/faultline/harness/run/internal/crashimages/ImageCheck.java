@@ -47,6 +47,9 @@ record ImageCheck(
     private static final long PAUSE_NANOS_MIN = 1_000_000;
     private static final long PAUSE_NANOS_MAX = 200_000_000;
 
+    /** Asking whether the server has exited would only slow down a start that is shorter than this. */
+    private static final long QUIET_NANOS = 100_000_000;
+
     enum Kind {
         PASSED,
         /** The server answered, but the checker could not decide, as when nothing was acknowledged yet. */
@@ -95,7 +98,12 @@ record ImageCheck(
                 return startAndRead(events, prefix.reads());
             });
         }
-        return new Result(result.kind, result.summary, second, kill());
+        client.close();
+        return new Result(
+                result.kind,
+                result.summary,
+                second,
+                result.failed() ? server.status().log() : List.of());
     }
 
     /** Returns a failure if the server exits, or takes none of the writes. */
@@ -132,10 +140,9 @@ record ImageCheck(
     }
 
     /** The client goes second, because some servers tidy up their files when the last connection closes. */
-    private List<String> kill() {
-        List<String> log = server.kill().log();
+    private void kill() {
+        server.kill();
         client.close();
-        return log;
     }
 
     private Result startAndRead(List<Event> events, Set<Operation> reads) {
@@ -198,7 +205,7 @@ record ImageCheck(
             if (error.startsWith(UnreadableData.SAID)) {
                 return Optional.of(new Result(Kind.VIOLATED, "a read returned " + error));
             }
-            if (hasExited()) {
+            if (now - began >= QUIET_NANOS && hasExited()) {
                 return Optional.of(exit());
             }
             if (now - began >= limit.toNanos()) {

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -112,7 +113,20 @@ record ImageDiagnosis(CrashImage image, int overtaking) {
                     .anyMatch(sync -> sync.position() > lost.get(0) && sync.position() <= overtaking);
             parts.add(otherSync ? "no sync between them covered the lost change" : "no sync between them");
         }
+        renaming()
+                .ifPresent(index ->
+                        parts.add("that file had become " + change(index).file()));
         return String.join("; ", parts);
+    }
+
+    /** The last kept renaming of the file that has lost the first change. */
+    private OptionalInt renaming() {
+        int firstLost = image.kept().nextClearBit(0);
+        return image.kept().stream()
+                .filter(index -> index > firstLost
+                        && change(index).call().equals("rename")
+                        && change(index).inode() == change(firstLost).inode())
+                .max();
     }
 
     private String list(List<Integer> changes) {
@@ -146,6 +160,7 @@ record ImageDiagnosis(CrashImage image, int overtaking) {
                         image.lost().stream().limit(CHANGES_NAMED),
                         Stream.of(overtaking).filter(index -> index >= 0))
                 .forEach(shown::add);
+        renaming().ifPresent(shown::add);
         List<Call> calls = new ArrayList<>();
         for (int index : shown) {
             FileChange change = change(index);

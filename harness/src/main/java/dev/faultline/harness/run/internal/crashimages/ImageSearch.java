@@ -110,7 +110,7 @@ final class ImageSearch {
         Result result = patient.check(CrashImage.durable(disk, 0), false);
         if (result.failed()) {
             throw new IllegalStateException(
-                    "even on a copy of the synced files from before the load, " + result.summary());
+                    "even on a copy of the synced files from before the load, the check failed: " + result.summary());
         }
         hurriedLimit = HURRIED_MIN.plusNanos(SLOWDOWN * (clock.nanos() - began));
     }

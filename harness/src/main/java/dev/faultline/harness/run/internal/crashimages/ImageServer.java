@@ -31,6 +31,7 @@ final class ImageServer implements AutoCloseable {
     private final Node node;
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final Shell.Session session;
+    private boolean started;
 
     /** @param exitCode negative unless the server has exited by itself */
     record Status(int exitCode, List<String> log) {}
@@ -91,26 +92,24 @@ final class ImageServer implements AutoCloseable {
         }
     }
 
-    /** Returns a hash that is equal for images with the same names and bytes. */
+    /** Replaces the image, and kills the server on the last one. Returns a hash that is equal for images with the same names and bytes. */
     String build(ImageBuildCommands files) {
-        return request(files.commands() + "digest").get(0);
+        List<String> answer = request((started ? "kill\n" : "") + files.commands() + "digest");
+        return answer.get(answer.size() - 1);
     }
 
     void start() {
         request("start");
-    }
-
-    Status status() {
-        return status(request("query"));
+        started = true;
     }
 
     /** Returns when all processes of the server are gone. */
-    Status kill() {
-        return status(request("kill"));
+    void kill() {
+        request("kill");
     }
 
-    private static Status status(List<String> answer) {
-        List<String> lines = FileChange.decode(answer.get(0).strip())
+    Status status() {
+        List<String> lines = FileChange.decode(request("query").get(0).strip())
                 .lines()
                 .filter(line -> !line.isBlank())
                 .toList();

@@ -169,6 +169,14 @@ class ImageEnumeratorTest {
     }
 
     @Test
+    void the_diagnosis_follows_a_file_that_was_renamed() {
+        DiskRecording disk = recording("write 2 0 8 0;rename 1 2 new 1 0 db;sync .;commit");
+
+        assertThat(new ImageDiagnosis(CrashImage.durable(disk, 2), -1).text())
+                .isEqualTo("dropped: 8 bytes at 0 of db; that file had become new");
+    }
+
+    @Test
     void a_recording_without_its_end_is_rejected() {
         assertThatIllegalStateException().isThrownBy(() -> new DiskRecording(List.of("0 begin"), false));
     }
