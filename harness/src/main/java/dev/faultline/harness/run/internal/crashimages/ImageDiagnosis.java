@@ -130,8 +130,10 @@ record ImageDiagnosis(CrashImage image, int overtaking) {
     }
 
     private String list(List<Integer> changes) {
-        return changes.stream().limit(CHANGES_NAMED).map(this::text).collect(Collectors.joining(", "))
-                + (changes.size() > CHANGES_NAMED ? " and " + (changes.size() - CHANGES_NAMED) + " more" : "");
+        List<String> named =
+                changes.stream().map(this::text).distinct().limit(CHANGES_NAMED).toList();
+        return String.join(", ", named)
+                + (changes.size() > named.size() ? " and " + (changes.size() - named.size()) + " more" : "");
     }
 
     private String text(int index) {

@@ -174,6 +174,8 @@ class ImageEnumeratorTest {
 
         assertThat(new ImageDiagnosis(CrashImage.durable(disk, 2), -1).text())
                 .isEqualTo("dropped: 8 bytes at 0 of db; that file had become new");
+        assertThat(new ImageDiagnosis(CrashImage.durable(disk, 1).with(List.of(2)), -1).text())
+                .isEqualTo("dropped: the renaming of db to new; the directory was not yet synced");
     }
 
     @Test
