@@ -264,6 +264,11 @@ final class Injector {
         watch.check("before " + planned.name(), planned.name(), active.expectedDown(), !hurried);
     }
 
+    /** Whether a fault has taken effect or failed. Replays depend on simulated faults counting from their start. */
+    boolean hasBegun(FaultState window) {
+        return !clock.isRealTime() || window.injectEnd != null || window.error != null;
+    }
+
     /** The known leaders at this moment. */
     List<String> leaders() {
         return field.leaders(topology);

@@ -91,7 +91,7 @@ public final class MissingFaultExtension {
     /** The requested kinds and variants of which no fault has begun. */
     public List<String> missing() {
         Set<Integer> begun = new HashSet<>();
-        records.windows().forEach(window -> begun.add(window.planned.number()));
+        records.windows().stream().filter(injector::hasBegun).forEach(window -> begun.add(window.planned.number()));
         return requested.entrySet().stream()
                 .filter(word -> word.getValue().stream().noneMatch(begun::contains))
                 .map(Map.Entry::getKey)

@@ -144,6 +144,28 @@ class FaultTimingTest {
         assertThat(lastRequestMillis).isBetween(9_800L, 10_000L);
     }
 
+    @Test
+    void the_load_outlasts_its_time_limit_while_the_first_fault_of_a_kind_is_being_injected() {
+        Planned slow = new Planned(1, Faults.named("slow"), "link", Target.ONE, ofSeconds(2), new Seed(1));
+        FaultProcess faults = new FaultProcess(
+                cluster.field,
+                new Watch(cluster.field),
+                cluster.system::quorum,
+                new FaultPlan(List.of(slow), ofSeconds(1)),
+                ofSeconds(3),
+                new RunFolder(path),
+                cluster.clock.nanos());
+        var extension = faults.extension(
+                ofSeconds(5), true, missing -> assertThat(missing).containsExactly("slow"));
+        cluster.network.whileMeasuring = () -> extension.needsLoad(ofSeconds(5).toNanos());
+
+        faults.perform("inject", 1);
+
+        assertThat(extension.missing()).isEmpty();
+        assertThat(extension.needsLoad(ofSeconds(6).toNanos())).isTrue();
+        assertThat(extension.needsLoad(ofSeconds(10).toNanos())).isFalse();
+    }
+
     private List<Window> briefKillAfter(Duration gap) {
         Planned kill = new Planned(1, Faults.named("kill"), "nodes", Target.ONE, ofMillis(100), new Seed(1));
         return run(new FaultPlan(List.of(kill), gap), ofSeconds(20));
