@@ -149,7 +149,7 @@ class ViolationViewTest {
                 calls,
                 List.of("bad record"),
                 "image.tar.gz",
-                "sh start.sh");
+                "image.sh");
         new CrashImagesRecord(4, 0, 1, List.of(), List.of(failure), List.of(), List.of()).write(folder);
 
         assertThat(text(why("crash-image", Map.of())))

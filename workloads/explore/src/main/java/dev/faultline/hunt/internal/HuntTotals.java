@@ -107,12 +107,12 @@ public final class HuntTotals {
                 .map(CrashImagesRecord.Failure::diagnosis)
                 .findFirst();
         if (diagnosis.isPresent()) {
-            List<String> powerFailures = round.observed().images().orElseThrow().coverage().stream()
-                    .filter(row -> row.failed() > 0)
-                    .map(row -> "disk:" + row.shape())
-                    .distinct()
-                    .toList();
-            return new Finding(round, shown, powerFailures, 1, true, null, diagnosis.get());
+            // The verdict names the power failure itself, but not that its rules for directories were stricter than
+            // ext4's.
+            List<String> strict = scope.reach().imageShapes().contains(TrapEffect.LOSE_STRICT.word())
+                    ? List.of(HuntScope.Reach.word(TrapEffect.LOSE_STRICT))
+                    : List.of();
+            return new Finding(round, shown, strict, 1, true, null, diagnosis.get());
         }
         Optional<CulpritTrapSearch> search = pairs.searchOf(round);
         int attempt = search.map(one -> round.number() - one.origin.number()).orElse(0);
