@@ -116,6 +116,9 @@ record ImageDiagnosis(CrashImage image, int overtaking) {
         renaming()
                 .ifPresent(index ->
                         parts.add("that file had become " + change(index).file()));
+        if (!change(lost.get(0)).names().isEmpty()) {
+            parts.add("the directory was not yet synced");
+        }
         return String.join("; ", parts);
     }
 
