@@ -42,12 +42,12 @@ class CurrentReleaseBugsIT {
     private static final String LOST = "elements? (\\d+ )?(were|was) lost";
     private static final Map<String, Expected> EXPECTED = Map.ofEntries(
             Map.entry("unqlite", new Expected(1, "(?s)" + LOST + ".* of db_unqlite_journal", 1)),
-            Map.entry("pogreb", new Expected(1, "further writes and a kill, .*" + LOST, 1)),
+            Map.entry("pogreb", new Expected(1, "a recovery and further writes, .*" + LOST, 1)),
             Map.entry("goleveldb", new Expected(1, "manifest corrupted", 1)),
             Map.entry("fuseki", new Expected(1, "Failed to read the journal entry data", 1)),
             Map.entry("tantivy", new Expected(1, LOST, 1)),
             Map.entry("badger", new Expected(1, "file does not exist for table", 1)),
-            Map.entry("buntdb", new Expected(1, "total", 5)),
+            Map.entry("buntdb", new Expected(1, "read balances that sum up to", 5)),
             Map.entry("chroma", new Expected(2, "EOF while parsing", 1)),
             Map.entry("zookeeper", new Expected(1, "replicas still differ", 5)),
             Map.entry("etcd", new Expected(1, "SIGBUS|bus error|unexpected fault address", 1)));
