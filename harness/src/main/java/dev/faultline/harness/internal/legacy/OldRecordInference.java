@@ -39,7 +39,7 @@ public final class OldRecordInference {
                         switch (effect) {
                             case "KILLS" -> "node-failure:.*|disk:(?!.*(slow|eio|full|delay)$).*";
                             case "DAMAGES_DATA" -> "disk:(flip|truncate|lie)";
-                            case "TEARS_WRITES" -> "disk:(trap-)?torn";
+                            case "TEARS_WRITES" -> "disk:(trap-)?(torn|reorder)";
                             case "FAILS_IO" -> "disk:(trap-)?(eio|full)";
                             case "AT_FILE_CALL" -> ".*:trap-.*";
                             case "HITS_CLIENTS" -> ".*client";
