@@ -25,7 +25,7 @@ final class SimulatedPowerLoss implements Injection {
     private static final Duration TO_WRITE_ALL = Duration.ofSeconds(1);
 
     private static final Duration TO_WRITE = Duration.ofSeconds(5);
-    private static final Duration PACE = Duration.ofNanos(50_000);
+    private static final Duration POLL = Duration.ofNanos(50_000);
     /** The pause before another attempt, because the syncs during a process's startup do not cover new writes. */
     private static final Duration TO_COME_UP = Duration.ofMillis(500);
 
@@ -66,12 +66,12 @@ final class SimulatedPowerLoss implements Injection {
         if (!Await.until(
                 field.clock(),
                 TO_WRITE_ALL,
-                PACE,
+                POLL,
                 () -> fault.targets().stream().allMatch(this::writes))) {
             Await.until(
                     field.clock(),
                     TO_WRITE,
-                    PACE,
+                    POLL,
                     () -> fault.targets().stream().anyMatch(this::writes));
         }
         writing.clear();

@@ -31,7 +31,7 @@ final class LostWritesInjection implements Injection {
     private static final Duration TO_WRITE = Duration.ofSeconds(5);
     private static final Duration TO_START_WRITING = Duration.ofSeconds(10);
     private static final Duration TO_TEAR = Duration.ofSeconds(10);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Field field;
     private final BreakDisk fault;
@@ -101,7 +101,7 @@ final class LostWritesInjection implements Injection {
     }
 
     private boolean await(Duration limit, BooleanSupplier condition) {
-        return Await.until(field.clock(), field.timeout(limit), PACE, condition);
+        return Await.until(field.clock(), field.timeout(limit), POLL, condition);
     }
 
     private void crash() {

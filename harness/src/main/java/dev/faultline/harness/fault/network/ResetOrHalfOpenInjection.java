@@ -38,7 +38,7 @@ final class ResetOrHalfOpenInjection implements Injection {
     /** A reset is immediate; this margin allows for a busy machine. */
     private static final long AT_ONCE_NANOS = Duration.ofSeconds(2).toNanos();
 
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final Fate NONE = new Fate(false, List.of(), Ending.FAILED, 0);
 
     private final Field field;
@@ -210,7 +210,7 @@ final class ResetOrHalfOpenInjection implements Injection {
         Await.until(
                 field.clock(),
                 patience,
-                PACE,
+                POLL,
                 () -> fates(connections).values().stream().allMatch(condition));
     }
 

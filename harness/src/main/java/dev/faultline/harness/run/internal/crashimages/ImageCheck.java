@@ -43,7 +43,7 @@ record ImageCheck(
     private static final Pattern ERROR = Pattern.compile("(?i)\\b(error|fatal|panic)\\b[^.]");
     private static final int PATIENT_STARTS = 3;
     private static final Duration STALE_MAX = Duration.ofSeconds(3);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(50);
     private static final long PAUSE_NANOS_MIN = 1_000_000;
     private static final long PAUSE_NANOS_MAX = 200_000_000;
 
@@ -115,7 +115,7 @@ record ImageCheck(
             if (reply.outcome() != Completion.Outcome.OK
                     && !test.workload().answers().contains(error(reply))) {
                 errors.add(error(reply));
-                if (Await.until(clock, limit.dividedBy(operations.size()), PACE, this::hasExited)) {
+                if (Await.until(clock, limit.dividedBy(operations.size()), POLL, this::hasExited)) {
                     return Optional.of(exit());
                 }
             }
@@ -157,7 +157,7 @@ record ImageCheck(
     }
 
     private Result readPatiently(List<Event> events, Set<Operation> reads) {
-        if (!Await.until(clock, limit, PACE, () -> hasExited() || test.system().ready(server.node()))) {
+        if (!Await.until(clock, limit, POLL, () -> hasExited() || test.system().ready(server.node()))) {
             return new Result(Kind.SILENT, "the server was not ready within " + Excerpts.seconds(limit));
         }
         Result result = read(events, reads);

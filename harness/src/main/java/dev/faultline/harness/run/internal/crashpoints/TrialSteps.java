@@ -27,7 +27,7 @@ final class TrialSteps {
     /** So many writes are acknowledged between two trials. */
     static final int WRITES = 12;
 
-    private static final Duration PACE = Duration.ofMillis(5);
+    private static final Duration POLL = Duration.ofMillis(5);
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(2);
 
     /** Data that is missing for longer ends the search. The final reads then give it the whole recovery time. */
@@ -100,7 +100,7 @@ final class TrialSteps {
     /** Returns whether the condition held or a trap sprang within the limit. */
     boolean await(Duration limit, BooleanSupplier condition) {
         boolean inTime = Await.until(
-                field.clock(), limit, PACE, () -> stopped || sprung.getAsBoolean() || condition.getAsBoolean());
+                field.clock(), limit, POLL, () -> stopped || sprung.getAsBoolean() || condition.getAsBoolean());
         requireRunning();
         return inTime;
     }
@@ -122,7 +122,7 @@ final class TrialSteps {
         load.perform(function, fault);
         while (load.isStepping()) {
             requireRunning();
-            field.clock().pause(PACE.toNanos());
+            field.clock().pause(POLL.toNanos());
         }
     }
 
