@@ -106,6 +106,13 @@ class NamedValuesTest {
         if (List.of("--scrape-interval", "--plot").contains(named.option())) {
             typed.addAll(List.of("--scrape", "2379"));
         }
+        if (named.option().equals("--crash-shapes")) {
+            Path store = Files.writeString(folder.resolve("compose.yaml"), """
+                    services: {db: {image: redis}}
+                    x-faultline: {client: "redis://{host}:{port}", port: 6379, data: /data}
+                    """);
+            typed.addAll(List.of("--system", store.toString(), "--workload", "set", "--crash-images", "1m"));
+        }
         if (named.command().equals("hunt")) {
             typed.addAll(List.of("--system", "single-leader"));
         }
