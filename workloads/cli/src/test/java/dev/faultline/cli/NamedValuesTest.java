@@ -106,7 +106,7 @@ class NamedValuesTest {
         if (List.of("--scrape-interval", "--plot").contains(named.option())) {
             typed.addAll(List.of("--scrape", "2379"));
         }
-        if (named.option().equals("--crash-shapes")) {
+        if (named.command().equals("run") && named.option().equals("--crash-shapes")) {
             Path store = Files.writeString(folder.resolve("compose.yaml"), """
                     services: {db: {image: redis}}
                     x-faultline: {client: "redis://{host}:{port}", port: 6379, data: /data}
