@@ -61,7 +61,7 @@ class ShopIT {
     void majority_writes_survive_faults_in_every_tier() throws IOException, InterruptedException {
         Harness run = run(
                 "W: majority",
-                "--workload set --rate 40 --faults kill@app,partition@db:leader,slow@db --fault-hold 10s --time-limit 90");
+                "--workload set --rate 40 --faults kill@app,partition@db:leader,slow@db --time-limit 90");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.verdict().sentence()).contains("kill", "partition", "slow link");
