@@ -22,7 +22,8 @@ class CrashImagesIT {
 
     private Path directory;
 
-    private CrashImagesRecord run(String system, String mode, String option, int exitCode) throws Exception {
+    private CrashImagesRecord run(String system, String mode, String time, String option, int exitCode)
+            throws Exception {
         Harness run = Harness.start(
                 results,
                 Map.of("BASE", TutorialIT.baseImage(), "MODE", mode),
@@ -34,7 +35,7 @@ class CrashImagesIT {
                 "--time-limit=4",
                 "--op-timeout=5s",
                 "--safety-only",
-                "--crash-images=20s",
+                "--crash-images=" + time,
                 "--seed=1",
                 option);
         assertThat(run.exitCode()).as(run.output()).isEqualTo(exitCode);
@@ -43,7 +44,7 @@ class CrashImagesIT {
     }
 
     private CrashImagesRecord run(String mode, String option, int exitCode) throws Exception {
-        return run("file-per-element/compose.yaml", mode, option, exitCode);
+        return run("file-per-element/compose.yaml", mode, "20s", option, exitCode);
     }
 
     @Test
@@ -52,6 +53,18 @@ class CrashImagesIT {
 
         assertThat(images.secondStarts()).isPositive();
         assertThat(images.leftOut()).noneMatch(line -> line.contains("another start"));
+    }
+
+    @Test
+    void even_the_shortest_check_tries_every_shape() throws Exception {
+        CrashImagesRecord images =
+                run("file-per-element/compose.yaml", "correct", "1ms", "--crash-shapes=lose,reorder", 0);
+
+        assertThat(images.coverage())
+                .filteredOn(row -> row.passed() > 0)
+                .extracting(CrashImagesRecord.Coverage::shape)
+                .contains("lose", "reorder");
+        assertThat(images.distinct()).isLessThanOrEqualTo(5);
     }
 
     @Test
@@ -88,7 +101,7 @@ class CrashImagesIT {
     void the_kept_image_fails_without_faultline() throws Exception {
         CurrentReleaseBugsIT.buildImage(
                 STORES.resolve("seeded-stores/build-image").toString());
-        String script = run("seeded-stores/no-barrier.yaml", "", "--crash-shapes=reorder", 1)
+        String script = run("seeded-stores/no-barrier.yaml", "", "20s", "--crash-shapes=reorder", 1)
                 .failures()
                 .get(0)
                 .script();

@@ -84,6 +84,24 @@ class StoreCrashImagesIT {
         assertThat(hunt(system, workload, variables, 1).crashImages().table()).anyMatch(row -> row.failed() > 0);
     }
 
+    @Test
+    void a_lost_write_to_a_register_is_named() throws Exception {
+        Harness run = Harness.start(
+                results,
+                Map.of("BASE", TutorialIT.baseImage(), "JOURNAL_MODE", "DELETE"),
+                "run",
+                "--system=" + compose("sqlite"),
+                "--workload=register",
+                "--time-limit=4",
+                "--safety-only",
+                "--crash-shapes=lose",
+                "--crash-images=30s");
+
+        assertThat(run.exitCode()).as(run.output()).isOne();
+        assertThat(run.verdict().sentence())
+                .containsPattern("had the value \\w+, although a later \\w+ of .+ had succeeded");
+    }
+
     /** This is why the other tests add remove-lock-file.yaml. */
     @Test
     void postgres_refuses_the_empty_lock_file_of_a_crashed_start() throws Exception {

@@ -81,7 +81,7 @@ record OwnerLabel(long pid, long start, String boot, String namespace) {
         return Map.of(LABEL, label(), RUN_LABEL, run);
     }
 
-    /** The owner that a label names; empty when it is not one of ours. */
+    /** The owner that a label names; empty if Faultline did not write the label. */
     static Optional<OwnerLabel> parse(String label) {
         String[] parts = label.split(":", -1);
         if (parts.length != 4) {

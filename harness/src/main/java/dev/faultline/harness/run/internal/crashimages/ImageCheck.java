@@ -1,11 +1,15 @@
 package dev.faultline.harness.run.internal.crashimages;
 
+import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.linear.LinearizabilityWitness;
+import dev.faultline.checkers.linear.Staleness;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.checkers.verdict.Witness;
 import dev.faultline.harness.client.UnreadableData;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.operation.Completion;
@@ -185,10 +189,23 @@ record ImageCheck(
         }
         Verdict verdict = test.workload().checker(test.options()).check(History.of(events));
         if (verdict instanceof Invalid invalid) {
-            return new Result(Kind.VIOLATED, invalid.witness().summary());
+            return new Result(Kind.VIOLATED, summary(invalid.witness()));
         }
         boolean acknowledged = before.stream().anyMatch(event -> event.type() == EventType.OK);
         return new Result(verdict instanceof Valid && acknowledged ? Kind.PASSED : Kind.UNDECIDED, "");
+    }
+
+    /** An image's history has invented process numbers and read times, so a register's summary names the values instead. */
+    private static String summary(Witness witness) {
+        if (witness instanceof LinearizabilityWitness register && register.key() != null) {
+            Staleness stale = register.staleness();
+            var newer = stale == null ? null : stale.newer();
+            if (stale != null && newer != null) {
+                return "key " + register.key() + " had the value " + Edn.print(stale.needed()) + ", although a later "
+                        + newer.function() + " of " + Edn.print(newer.value()) + " had succeeded";
+            }
+        }
+        return witness.summary();
     }
 
     /** Repeats a read until it succeeds, and otherwise returns why it does not. */

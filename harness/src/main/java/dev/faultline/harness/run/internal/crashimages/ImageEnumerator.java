@@ -28,6 +28,7 @@ final class ImageEnumerator {
     private static final String AT_HELD_SYNC = "none at a held sync ";
     private static final String AT_SYNC = "none at a sync ";
     private static final String AT_END = "none at the end ";
+    private static final List<String> PLAINEST = List.of(AT_HELD_SYNC, AT_END, AT_SYNC);
 
     private final DiskRecording disk;
     private final Collection<String> shapes;
@@ -38,7 +39,12 @@ final class ImageEnumerator {
     record Subject(String call, String file, String shape) {}
 
     /** @param pattern equal for images that are alike */
-    record Candidate(Subject subject, String pattern, Supplier<CrashImage> image) {}
+    record Candidate(Subject subject, String pattern, Supplier<CrashImage> image) {
+        /** One of the plainest power failures, or otherwise the shape. Even the shortest search needs an image of each category. */
+        String category() {
+            return PLAINEST.stream().filter(pattern::startsWith).findFirst().orElse(subject.shape());
+        }
+    }
 
     /** @param shapes torn and reorder add to the images that only lose the latest changes */
     ImageEnumerator(DiskRecording disk, Collection<String> shapes) {
@@ -145,7 +151,7 @@ final class ImageEnumerator {
                 .map(dice::shuffled)
                 .collect(Collectors.groupingBy(some -> some.get(0).subject, LinkedHashMap::new, Collectors.toList()));
         Set<Candidate> order = new LinkedHashSet<>();
-        for (String variant : List.of(AT_HELD_SYNC, AT_END, AT_SYNC)) {
+        for (String variant : PLAINEST) {
             alike.values().stream()
                     .filter(some -> some.get(0).pattern.startsWith(variant))
                     .max(Comparator.comparingInt(List::size))

@@ -27,8 +27,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Checks images until the time is over. A hurried check only raises a suspicion. The server is accused if a patient check fails too, and
- * if it still passes the control, which is the synced state from before the load.
+ * Checks images until the time is over and each category has a result. A hurried check only raises a suspicion. The server is accused if
+ * a patient check fails too, and if it still passes the control, which is the synced state from before the load.
  */
 final class ImageSearch {
     /** A start is suspicious if it takes this many times as long as that of the control. */
@@ -38,6 +38,9 @@ final class ImageSearch {
     private static final Duration TO_MINIMIZE = Duration.ofSeconds(20);
     private static final Duration REPORTS_APART = Duration.ofMinutes(1);
     private static final int FAILURES_MAX = 5;
+
+    /** The most images after the deadline. A category may need several, because those before the first write decide nothing. */
+    private static final int LATE_IMAGES_MAX = 30;
 
     private final DiskRecording disk;
     private final ImageCheck patient;
@@ -51,6 +54,8 @@ final class ImageSearch {
     private final Map<String, Integer> checked = new HashMap<>();
 
     private final Map<String, Integer> recoveries = new HashMap<>();
+    private final Set<String> decidedImages = new HashSet<>();
+    private final Set<String> decidedCategories = new HashSet<>();
     private final Set<String> failedPatterns = new HashSet<>();
     private final Set<String> failures = new HashSet<>();
     private final List<String> doubts = new ArrayList<>();
@@ -80,13 +85,23 @@ final class ImageSearch {
         int failuresMax = test.settings().find(Setting.STOP_ON_VIOLATION).orElse(true) ? 1 : FAILURES_MAX;
         checkControl();
         long reportedAt = clock.nanos();
+        int lateImages = 0;
         for (Candidate candidate : candidates) {
-            if (!failedPatterns.contains(candidate.pattern())) {
-                check(candidate);
+            boolean late = clock.nanos() >= deadline;
+            if (failedPatterns.contains(candidate.pattern())
+                    || (late && decidedCategories.contains(candidate.category()))) {
+                continue;
             }
+            if (late && !(failures.isEmpty() && doubts.isEmpty())) {
+                return;
+            }
+            if (late && ++lateImages > LATE_IMAGES_MAX) {
+                doubt("the time ended before acknowledged writes were read back from each kind of crash image");
+                return;
+            }
+            check(candidate);
             long now = clock.nanos();
-            if (now >= deadline
-                    || failures.size() == failuresMax
+            if (failures.size() == failuresMax
                     || doubts.size() == FAILURES_MAX
                     || patient.stopped().getAsBoolean()) {
                 return;
@@ -131,6 +146,10 @@ final class ImageSearch {
             Result result = hurried().checkBuilt(image, () -> isNewRecovery(candidate, files));
             secondStarts += result.second() && earlier < 0 ? 1 : 0;
             kind = result.failed() ? examine(image, result) : result.kind();
+        }
+        if (kind != Kind.UNDECIDED || decidedImages.contains(identity)) {
+            decidedImages.add(identity);
+            decidedCategories.add(candidate.category());
         }
         if (kind != Kind.PASSED && kind != Kind.UNDECIDED) {
             failedPatterns.add(candidate.pattern());
