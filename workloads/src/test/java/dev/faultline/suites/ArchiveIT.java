@@ -92,10 +92,16 @@ class ArchiveIT {
         return Finished.of(directory, Map.of(), List.of(command)).exitsWith(0);
     }
 
+    /** The socket of {@code .ci/current-engine} belongs to a group without a name. */
+    private static String dockerGroup() throws IOException {
+        Path socket = Path.of("/var/run/docker.sock");
+        return Files.exists(socket) ? Files.getAttribute(socket, "unix:gid").toString() : "docker";
+    }
+
     private static Finished asUser(Path directory, List<String> command) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>();
         if (ROOT) {
-            words.addAll(List.of("setpriv", "--reuid=" + USER, "--regid=docker", "--clear-groups"));
+            words.addAll(List.of("setpriv", "--reuid=" + USER, "--regid=" + dockerGroup(), "--clear-groups"));
         }
         words.addAll(List.of(
                 "env",
@@ -117,6 +123,7 @@ class ArchiveIT {
                                 .toList())
                 .exitsWith(code);
         assertThat(output).as("warnings of the JVM").doesNotContain("WARNING:", "[warning]", "[error]");
+        assertThat(output).as("tools that the launcher misses").doesNotContain("command not found");
         return output;
     }
 
