@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Reply {
     private static final int EXCERPT_MAX = 120;
 
+    /** A server error also keeps this many characters from its end, where a chain of errors has its root cause. */
+    private static final int ERROR_TAIL = 60;
+
     /** An excerpt is made from this many characters. Servers accept no header with a longer secret. */
     private static final int MASKED_MAX = 16 << 10;
 
@@ -121,10 +124,12 @@ final class Reply {
         return !isComplete() && (!hasBody() || "{[\"".indexOf(text.strip().charAt(0)) >= 0);
     }
 
-    /** The status and the beginning of the body, for error messages. */
+    /** The status and an excerpt of the body, for error messages. */
     @Override
     public String toString() {
-        String body = isEncoded() ? "with Content-Encoding " + excerpt(header("content-encoding")) : excerpt(text);
+        String body = isEncoded()
+                ? "with Content-Encoding " + excerpt(header("content-encoding"))
+                : excerpt(text, status() >= 500 && text.length() <= MASKED_MAX ? ERROR_TAIL : 0);
         return ("HTTP " + status() + " " + body).strip();
     }
 
@@ -156,12 +161,17 @@ final class Reply {
         return node.isTextual() ? node.asText() : node.toString();
     }
 
-    /** Secrets are masked first, because a part of a secret would no longer be recognized. */
     static String excerpt(Object value) {
-        String whole = value.toString();
+        return excerpt(value.toString(), 0);
+    }
+
+    /** Secrets are masked first, because a part of a secret would no longer be recognized. */
+    private static String excerpt(String whole, int tail) {
         String masked = Secrets.mask(whole.substring(0, Math.min(whole.length(), MASKED_MAX)));
         String line = SPACE.matcher(masked.strip()).replaceAll(" ");
-        return line.length() <= EXCERPT_MAX ? line : line.substring(0, EXCERPT_MAX) + "...";
+        return line.length() <= EXCERPT_MAX + tail
+                ? line
+                : line.substring(0, EXCERPT_MAX) + "..." + line.substring(line.length() - tail);
     }
 
     static Optional<JsonNode> parsed(String text) {

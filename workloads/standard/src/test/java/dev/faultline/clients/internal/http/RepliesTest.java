@@ -75,6 +75,19 @@ class RepliesTest extends ScriptedClients {
     }
 
     @Test
+    void a_long_server_error_keeps_its_root_cause() throws Exception {
+        String chain = "the query failed: " + "a layer failed: ".repeat(30) + "the index is empty";
+
+        assertThat(readSet("GET /o", reply(500, chain)).error())
+                .startsWith("HTTP 500 the query failed: ")
+                .endsWith("the index is empty")
+                .hasSizeLessThan(200);
+        assertThat(call("read", null, reply(500, chain.repeat(100))).error())
+                .as("a body that is too long to be masked whole")
+                .endsWith("...");
+    }
+
+    @Test
     void a_result_can_come_from_a_header() throws Exception {
         open("unique-ids", Map.of("unique-ids", Map.of("request", "POST /o", "result", "header Location")));
 
