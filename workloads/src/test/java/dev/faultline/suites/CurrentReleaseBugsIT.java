@@ -29,8 +29,16 @@ class CurrentReleaseBugsIT {
     private static final Pattern ENTRY = Pattern.compile(
             "(?ms)^### ([^\n]+).*?^workloads/published-bugs/build-image (\\S+) (\\S+)\n([^\n]*?)\\./faultline ([^\n]+)");
 
-    /** A command that depends on timing may pass, and then runs again, up to {@code tries} times in all. */
-    private record Expected(int exitCode, String symptom, int tries) {}
+    /**
+     * A command that depends on timing may pass, and then runs again, up to {@code tries} times in all.
+     *
+     * @param logged texts that the console leaves out, but that the run's logs must contain
+     */
+    private record Expected(int exitCode, String symptom, int tries, List<String> logged) {
+        Expected(int exitCode, String symptom, int tries) {
+            this(exitCode, symptom, tries, List.of());
+        }
+    }
 
     private record Entry(String title, String product, String version, String variables, String command) {
         @Override
@@ -50,7 +58,7 @@ class CurrentReleaseBugsIT {
             Map.entry("buntdb", new Expected(1, "read balances that sum up to", 5)),
             Map.entry("chroma", new Expected(2, "EOF while parsing", 1)),
             Map.entry("zookeeper", new Expected(1, "replicas still differ", 5)),
-            Map.entry("etcd", new Expected(1, "SIGBUS|bus error|unexpected fault address", 1)));
+            Map.entry("etcd", new Expected(1, "fatal error: fault", 1, List.of("SIGBUS: bus error"))));
 
     @TempDir
     Path results;
@@ -116,5 +124,8 @@ class CurrentReleaseBugsIT {
 
         assertThat(run.exitCode()).as(run.output()).isEqualTo(expected.exitCode());
         assertThat(run.output()).containsPattern(expected.symptom());
+        for (String text : expected.logged()) {
+            assertThat(run.storedText().contains(text)).as(text).isTrue();
+        }
     }
 }
