@@ -51,7 +51,25 @@ def append(path, content):
 def rename(path, to):
     with changing_nothing():
         os.stat(path)
-    os.rename(path, to)
+    try:
+        os.rename(path, to)
+    except FileNotFoundError:
+        if missing_on_all_bricks(path, to):  # Another client has renamed or deleted the file first.
+            raise Answer("no")
+        raise
+
+
+def missing_on_all_bricks(*paths: str) -> bool:
+    try:
+        whole()
+        for path in paths:
+            with contextlib.suppress(FileNotFoundError):
+                os.stat(path)
+                return False
+        whole()
+    except Answer:
+        return False
+    return True
 
 
 def delete(path):
