@@ -6,6 +6,7 @@ import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.parts.KeyValues;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.CallColumns;
+import dev.faultline.harness.store.internal.ErrorTally;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Counts the errors of unsuccessful calls, most frequent first. Errors that differ only in numbers are grouped. */
+/** Counts the errors of unsuccessful calls, most frequent first. Errors that differ only in numbers and IDs are grouped. */
 final class ErrorCounts {
     private static final int ROWS_MAX = 20;
 
@@ -21,9 +22,7 @@ final class ErrorCounts {
     private final Map<String, String> examples = new HashMap<>();
 
     ErrorCounts(CallColumns calls) {
-        List<String> kinds = calls.errors().stream()
-                .map(error -> error.replaceAll("[0-9]+", "#"))
-                .toList();
+        List<String> kinds = calls.errors().stream().map(ErrorTally::kindOf).toList();
         for (int i = 0; i < calls.size(); i++) {
             if (calls.error(i) >= 0) {
                 examples.putIfAbsent(kinds.get(calls.error(i)), calls.errors().get(calls.error(i)));

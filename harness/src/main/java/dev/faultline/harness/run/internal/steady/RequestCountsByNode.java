@@ -1,17 +1,16 @@
 package dev.faultline.harness.run.internal.steady;
 
+import dev.faultline.harness.store.internal.ErrorTally;
 import dev.faultline.harness.store.internal.LoadWaitsRecord.Attempts;
 import dev.faultline.harness.store.internal.LoadWaitsRecord.Unhealthy;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The requests of one kind in one period without faults, by node. */
 final class RequestCountsByNode {
@@ -30,19 +29,17 @@ final class RequestCountsByNode {
     /** From this many requests on, the measured share is taken as the true one. */
     private static final int LARGE_SAMPLE = 300;
 
-    /** Errors may contain values or IDs, so only this many different ones are counted for each node. */
-    private static final int ERRORS_MAX = 100;
-
     private final Map<String, NodeRequestCounts> byNode = new TreeMap<>();
-    private final Map<String, Map<String, Long>> errors = new TreeMap<>();
+    private final Map<String, ErrorTally> errors = new TreeMap<>();
+    private final ErrorTally allErrors = new ErrorTally();
     private Attempts all = Attempts.NONE;
 
     void add(String node, boolean served, String error) {
         all = all.plus(served);
         byNode.computeIfAbsent(node, any -> new NodeRequestCounts()).add(served);
-        Map<String, Long> ofNode = errors.computeIfAbsent(node, any -> new LinkedHashMap<>());
-        if (!served && (ofNode.size() < ERRORS_MAX || ofNode.containsKey(error))) {
-            ofNode.merge(error, 1L, Long::sum);
+        if (!served) {
+            errors.computeIfAbsent(node, any -> new ErrorTally()).add(error);
+            allErrors.add(error);
         }
     }
 
@@ -137,11 +134,6 @@ final class RequestCountsByNode {
     }
 
     private String commonestError(String node) {
-        Map<String, Long> own = errors.getOrDefault(node, Map.of());
-        return (own.isEmpty() ? errors.values().stream() : Stream.of(own))
-                .flatMap(counts -> counts.entrySet().stream())
-                .max(Map.Entry.comparingByValue())
-                .orElseThrow()
-                .getKey();
+        return errors.getOrDefault(node, allErrors).commonest().orElseThrow().example();
     }
 }

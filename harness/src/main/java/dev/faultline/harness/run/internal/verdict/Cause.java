@@ -56,7 +56,7 @@ enum Cause {
             SYSTEM,
             "Look in the logs for the cause of this error. If the load is too heavy, lower --rate or raise"
                     + " --op-timeout. If the system needs longer to warm up, raise --recovery-time. If the error is a lost"
-                    + " conflict, make the client report it as one."),
+                    + " conflict, make the client report it as one, or raise --max-errors."),
     NO_PROGRESS(
             SYSTEM,
             "The system should have kept serving; the logs and errors show why it did not. If a failover"

@@ -2,10 +2,9 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.store.internal.ErrorTally;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Explains from the operations' errors why none of them succeeded. */
 final class NoSuccessReason {
@@ -17,12 +16,11 @@ final class NoSuccessReason {
         if (operations.stream().anyMatch(Operation::isOk)) {
             return Optional.empty();
         }
-        Map<String, Long> errors = new TreeMap<>();
+        ErrorTally errors = new ErrorTally();
         operations.stream()
                 .filter(operation -> operation.error() != null)
-                .forEach(operation -> errors.merge(String.valueOf(operation.error()), 1L, Long::sum));
-        return errors.entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(top -> top.getValue() + " of " + operations.size() + " operations ended with: " + top.getKey());
+                .forEach(operation -> errors.add(String.valueOf(operation.error())));
+        return errors.commonest()
+                .map(top -> top.count() + " of " + operations.size() + " operations ended with: " + top.example());
     }
 }

@@ -1,0 +1,29 @@
+package dev.faultline.harness.store.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class ErrorTallyTest {
+    private static String busy(int request) {
+        return "HTTP 503: retry page " + request + ", request " + UUID.nameUUIDFromBytes(new byte[] {(byte) request});
+    }
+
+    @Test
+    void errors_with_request_ids_of_their_own_are_counted_together() {
+        ErrorTally tally = new ErrorTally();
+        tally.add("Connection reset");
+        tally.add("Connection reset");
+        for (int request = 0; request < 200; request++) {
+            tally.add(busy(request));
+        }
+
+        assertThat(tally.commonest()).contains(new ErrorTally.Kind(busy(0), 200));
+    }
+
+    @Test
+    void a_status_is_part_of_the_kind() {
+        assertThat(ErrorTally.kindOf("HTTP 502 from n12, trace 9f3ac07be1")).isEqualTo("HTTP 502 from n#, trace #");
+    }
+}
