@@ -70,10 +70,13 @@ enum GridTruth {
         if (inFault && readsGoOn && !spec.declaresLeader()) {
             return LIKE_A_DESIGN;
         }
-        boolean runMayWait = spec.holds() == Holds.ADAPTIVE || first.phase() == 0 || first.phase() == service.phase;
+        // No client can tell a share of errors from stray ones in the last second before the first fault.
+        boolean runMayWait = first.phase() == 0
+                ? spec.how() != How.HALF_FAIL || spec.begin() == Begin.START
+                : spec.holds() == Holds.ADAPTIVE || first.phase() == service.phase;
         double end = runMayWait
                 ? service.endsByItself(first.time())
-                : spec.holds() == Holds.ONCE
+                : spec.holds() == Holds.ONCE && first.phase() > 0
                         ? service.strikes.get(service.strikes.size() - 1).time()
                         : last.time();
         return end - first.time() > GridCase.RECOVERY_SECONDS + 3 ? BROKEN : CUT_SHORT;

@@ -7,6 +7,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.EvidenceTableRecord;
 import dev.faultline.harness.time.Clock;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class VerdictGridTest {
     private static final int SAMPLE = 150;
 
-    private record Result(GridCase spec, GridTruth truth, VerdictRecord verdict) {
+    private record Result(GridCase spec, GridTruth truth, VerdictRecord verdict, String periods) {
         boolean isValid() {
             return verdict.kind() == VerdictKind.VALID;
         }
@@ -35,7 +36,8 @@ class VerdictGridTest {
 
         @Override
         public String toString() {
-            return truth + " " + spec + ": " + verdict.verdict() + (isValid() ? "" : ": " + verdict.sentence());
+            return truth + " " + spec + ": " + verdict.verdict() + (isValid() ? "" : ": " + verdict.sentence())
+                    + periods;
         }
     }
 
@@ -48,10 +50,29 @@ class VerdictGridTest {
             VerdictRecord verdict = new TestExecutor(
                             spec.test(service, provider), provider, new RunFolder(folder.path()), Clock.system())
                     .checkInMemory();
-            return new Result(spec, GridTruth.of(service), verdict);
+            return new Result(spec, GridTruth.of(service), verdict, periods(new RunFolder(folder.path())));
         } catch (InterruptedException | RuntimeException e) {
             throw new AssertionError(spec.toString(), e);
         }
+    }
+
+    private static String periods(RunFolder run) {
+        return EvidenceTableRecord.read(run).stream()
+                .flatMap(table -> table.periods().stream())
+                .map(period -> "\n  " + period.title() + ", until " + period.to() / 1_000_000 + " ms: "
+                        + period.result() + ", " + period.observation())
+                .collect(Collectors.joining());
+    }
+
+    /** Rare combinations, which a sample would miss. Most of their outages begin just before a fault, or span one. */
+    @Test
+    void outages_at_the_edges_of_periods_get_the_right_verdict() {
+        assertThat(IntStream.of(
+                                173, 193, 247, 283, 345, 447, 452, 490, 508, 543, 682, 810, 856, 859, 940, 1010, 1039,
+                                1080, 1083, 1120, 1095, 1422)
+                        .mapToObj(VerdictGridTest::run))
+                .filteredOn(Result::isWrong)
+                .isEmpty();
     }
 
     @Test

@@ -5,7 +5,10 @@ import dev.faultline.harness.store.RunFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * {@code periods.json}: how each node answered each kind of request in each period. Times are nanoseconds of the history's clock.
@@ -83,6 +86,14 @@ public record EvidenceTableRecord(List<Period> periods, List<String> silent, boo
      */
     public static Optional<EvidenceTableRecord> read(RunFolder folder) {
         return Optional.of(file(folder)).filter(Files::exists).map(file -> Json.read(file, EvidenceTableRecord.class));
+    }
+
+    /** The nodes that got requests before the first fault, and served none. */
+    public Set<String> silentAtStart() {
+        Map<String, Long> successes =
+                periods.get(0).cells().stream().collect(Collectors.toMap(Cell::node, Cell::succeeded, Long::sum));
+        successes.values().removeIf(count -> count > 0);
+        return successes.keySet();
     }
 
     public void write(RunFolder folder) {

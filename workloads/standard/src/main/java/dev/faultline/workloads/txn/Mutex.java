@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Mutex extends RowWorkload implements CarriesState {
     private static final String ACQUIRE = "acquire";
     private static final String RELEASE = "release";
-    private static final String HELD = "another one holds it";
+    static final String HELD = "another one holds it";
     private static final long FREE = 0;
     private static final long TAKEN = 1;
     private static final Option PER_KEY =
@@ -57,15 +57,13 @@ public final class Mutex extends RowWorkload implements CarriesState {
         return ReleaseBehavior.of(options).usesEvidenceTable() ? new HeldLockGenerator(load, 0, false) : load;
     }
 
-    /** One client of each node tries to take the lock that was never released. It does so twice, since a fault may have broken its connection. */
+    /** One client of each node tries to take the lock that was never released. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
-        Generator round = Generators.then(
-                HeldLockGenerator.ACQUIRES.stream().map(Generators::once).toArray(Generator[]::new));
         return ReleaseBehavior.of(options).usesEvidenceTable()
                 ? Generators.reserve(
                         Math.min(shape.nodes(), shape.clients()),
-                        Generators.eachThread(round.then(round)),
+                        Generators.eachThread(new FinalAcquireGenerator(0, 0, 0)),
                         Generators.then())
                 : Generators.then();
     }

@@ -36,8 +36,14 @@ final class CellReplies {
     private final double tolerated;
     private long firstMiss = Long.MAX_VALUE;
     private long errorsInARow;
+    private long errorsSinceSuccess;
     private long answersInARow;
     private int successesOwed;
+
+    /** The first reply and the last request of the latest series of successes, between which the node surely served. */
+    private long seriesFrom = Long.MAX_VALUE;
+
+    private long seriesTo;
 
     /** Only the requests that followed an answer, so that a stall counts as one error. */
     private Attempts afterAnswers = Attempts.NONE;
@@ -51,20 +57,27 @@ final class CellReplies {
     }
 
     void add(Operation operation, ReplyCategory reply) {
+        if (!reply.serves() && lastSuccess >= 0 && operation.invokedAt() < firstSuccess) {
+            return; // A late timeout belongs to the outage that the first success has ended.
+        }
         succeeded += operation.isOk() ? 1 : 0;
         if (reply == ReplyCategory.OK) {
             lastSuccess = operation.completedAt();
             firstSuccess = Math.min(firstSuccess, lastSuccess);
+            seriesFrom = errorsSinceSuccess > 0 ? lastSuccess : Math.min(seriesFrom, lastSuccess);
+            seriesTo = operation.invokedAt();
             boolean returns =
-                    successesOwed == 0 && isSum && errorsInARow >= FEW && lastMiss - firstMiss >= OUTAGE_NANOS;
+                    successesOwed == 0 && isSum && errorsSinceSuccess >= FEW && lastMiss - firstMiss >= OUTAGE_NANOS;
             successesOwed = Math.max(0, (returns ? FEW : successesOwed) - 1);
             firstMiss = successesOwed > 0 ? firstMiss : Long.MAX_VALUE;
             declined = 0;
+            errorsSinceSuccess = 0;
         } else {
             lastMiss = Math.max(lastMiss, operation.invokedAt());
             firstMiss = Math.min(firstMiss, Math.max(lastSuccess, operation.invokedAt()));
             lastError = String.valueOf(operation.error());
             declined += reply.serves() ? 1 : 0;
+            errorsSinceSuccess += reply.serves() ? 0 : 1;
         }
         if (answersInARow > 0) {
             afterAnswers = (double) answersInARow * tolerated >= FORGOTTEN_AFTER
@@ -75,6 +88,10 @@ final class CellReplies {
         errorsInARow = reply.serves() ? 0 : errorsInARow + 1;
         boolean suspect = (double) afterAnswers.failed() > 1.5 * tolerated * (double) afterAnswers.sent();
         flakySince = suspect ? Math.min(flakySince, operation.invokedAt()) : Long.MAX_VALUE;
+    }
+
+    boolean overlaps(CellReplies other) {
+        return seriesFrom < other.seriesTo && other.seriesFrom < seriesTo;
     }
 
     boolean isReturning() {

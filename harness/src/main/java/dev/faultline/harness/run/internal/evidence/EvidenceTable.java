@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +82,9 @@ public final class EvidenceTable {
     private final Map<Column, Attempts> contests = new HashMap<>();
     private final List<Period> periods = new ArrayList<>();
 
+    /** The nodes that no fault has hit or cut off since the system last served without one. */
+    private final Set<String> undisturbed = new HashSet<>();
+
     private PeriodCells period;
     private List<Demand> demands = List.of();
     private boolean closed;
@@ -136,12 +140,17 @@ public final class EvidenceTable {
         boolean settled = reply == ReplyCategory.ANSWERED
                 && (!writes || state == null || operation.completedAt() < heldUntil)
                 && answers.contains(String.valueOf(operation.error()));
+        if (period.phase == Phase.START && !reply.serves() && !settings.overloads()) {
+            service.review(period);
+        }
         period.completed(request, operation, settled ? ReplyCategory.OK : reply);
         if (operation.isOk()) {
             heldUntil = writes && refusalNanos > 0 ? operation.completedAt() + refusalNanos : heldUntil;
 
             stored = stored || (writes && state != null && state.stored(operation.argument()) != null);
+            // A success in the moment of a heal need not last.
             if (unfinished != null
+                    && (period.phase == Phase.FAULT || now - period.from > PeriodCells.RECENT_NANOS)
                     && unfinished.failing().contains(request.node())
                     && request.kind().withSums().contains(unfinished.column())) {
                 unfinished = null;
@@ -208,8 +217,8 @@ public final class EvidenceTable {
     }
 
     private boolean lacksEvidence(long waitedNanos) {
-        boolean lacks =
-                shortfall().filter(found -> waitedNanos < patience(found)).isPresent();
+        Optional<Shortfall> awaited = shortfall().filter(found -> waitedNanos < patience(found));
+        boolean lacks = awaited.isPresent();
         if (period.phase == Phase.START) {
             List<String> starting = silentNow();
             boolean forNodes = !starting.isEmpty()
@@ -217,9 +226,13 @@ public final class EvidenceTable {
                             || !canBeStandbys(
                                     starting,
                                     period.nodes(Column.ALL, any -> true).size() - starting.size()));
+            boolean falters = waitedNanos < 2 * PeriodCells.RECENT_NANOS && period.falters(now - waitedNanos, now);
+            boolean inTime = waitedNanos < settings.limitNanos
+                    || awaited.filter(found -> found.nanos() < settings.limitNanos)
+                            .isPresent();
             return !settings.safetyOnly
-                    && waitedNanos < settings.limitNanos
-                    && ((settings.needsState && !stored) || (!settings.overloads() && (lacks || forNodes)));
+                    && inTime
+                    && ((settings.needsState && !stored) || (!settings.overloads() && (lacks || forNodes || falters)));
         }
         boolean onlyAnswers = waitedNanos < settings.limitNanos
                 && demands.stream()
@@ -287,8 +300,12 @@ public final class EvidenceTable {
     public synchronized void active(List<String> names, List<Fault> faults, List<String> quorum, long time) {
         begin(Phase.FAULT, names, time, node -> quorum.contains(node) || UnknownNodePlaceholder.is(node));
         Period previous = periods.get(periods.size() - 1);
-        demands = service.during(
-                faults, quorum, harmedNodes, previous.phase() != Phase.FAULT && previous.result() == Result.SERVED);
+        if (previous.phase() != Phase.FAULT && previous.result() == Result.SERVED) {
+            undisturbed.addAll(quorum);
+        }
+        demands = service.during(faults, quorum, harmedNodes, undisturbed.containsAll(quorum));
+        undisturbed.retainAll(quorum);
+        faults.forEach(fault -> fault.targets().forEach(undisturbed::remove));
         List<String> down = unfinished == null ? List.of() : unfinished.failing();
         if (demands.isEmpty()
                 || !quorum.containsAll(down)

@@ -150,6 +150,15 @@ final class PeriodCells {
                 .anyMatch(cell -> cell != null && cell.succeeded > 0 && !cell.endsInError());
     }
 
+    /** Whether a cell that served has just begun to fail or to hang. Only its next replies tell a stray error from an outage. */
+    boolean falters(long due, long now) {
+        return columns().stream()
+                .filter(column -> !column.isSum())
+                .anyMatch(column -> nodes(column, cell -> cell.succeeded > 0 && cell.lastSuccess < due).stream()
+                        .anyMatch(node ->
+                                cell(column, node).endsInError() || oldestOpen(column, node) < now - hangNanos / 10));
+    }
+
     private long oldestOpen(Column column, String node) {
         long oldest = Long.MAX_VALUE;
         for (Request request : open) {
@@ -246,7 +255,7 @@ final class PeriodCells {
                 failing,
                 since,
                 until,
-                cell.lastSuccess < 0,
+                cell.lastSuccess < 0 || since - from < RECENT_NANOS,
                 what + " (" + cell.lastError.replaceFirst("(?s)^(.{160}).+", "$1...") + ")");
     }
 

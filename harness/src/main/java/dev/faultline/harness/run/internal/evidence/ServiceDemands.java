@@ -29,15 +29,12 @@ final class ServiceDemands {
         this.settings = settings;
     }
 
-    /** Some node must serve each kind, and none may have stopped without a successor. */
+    /** Some node must serve each kind, and none of those that served side by side may have stopped. */
     List<Demand> atStart(PeriodCells start) {
         Set<String> all = Set.copyOf(start.nodes(Column.ALL, any -> true));
         return Stream.concat(Stream.of(Column.ALL), start.columns().stream())
                 .distinct()
-                .map(column -> new Demand(
-                        column,
-                        settings.routed() ? 1 : Math.max(1, servers(column).size()),
-                        all))
+                .map(column -> new Demand(column, settings.routed() ? 1 : Math.max(1, count(column)), all))
                 .toList();
     }
 
@@ -49,9 +46,9 @@ final class ServiceDemands {
     /**
      * The quorum must serve. If a fault only takes some nodes away from a serving system, each of them excuses one node.
      *
-     * @param served whether the previous period ended in service
+     * @param settled whether no node of the quorum can still be recovering from an earlier fault
      */
-    List<Demand> during(List<Fault> faults, List<String> quorum, int harmed, boolean served) {
+    List<Demand> during(List<Fault> faults, List<String> quorum, int harmed, boolean settled) {
         if (quorum.isEmpty() || settings.safetyOnly()) {
             return List.of();
         }
@@ -60,7 +57,7 @@ final class ServiceDemands {
                 && faults.stream()
                         .anyMatch(fault ->
                                 !fault.stopped().isEmpty() || !fault.cut().isEmpty());
-        boolean everyNode = served
+        boolean everyNode = settled
                 && faults.size() == 1
                 && removesNodes(faults.get(0), quorum)
                 && !settings.sharded()
@@ -84,12 +81,14 @@ final class ServiceDemands {
                 .distinct()
                 .filter(needed)
                 .map(column -> {
-                    int before = Math.min(
-                            servers(column).size(), servers(column.sum()).size());
-                    int nodes = settings.routed() || settings.overloads() ? 1 : Math.max(1, before - excused);
+                    int nodes = settings.routed() || settings.overloads() ? 1 : Math.max(1, count(column) - excused);
                     return new Demand(column, nodes, nodes == 1 ? Set.of() : servers(column));
                 })
                 .toList();
+    }
+
+    private int count(Column column) {
+        return Math.min(servers(column).size(), servers(column.sum()).size());
     }
 
     Set<String> servers(Column column) {
@@ -98,16 +97,33 @@ final class ServiceDemands {
 
     /** Notes who serves in the middle of a period without faults, so that a node cannot come and go unnoticed. */
     void review(PeriodCells period) {
-        for (Column column : List.of(Column.ALL, Column.WRITES)) {
+        boolean start = period.phase == Phase.START;
+        for (Column column : start ? period.columns() : List.of(Column.ALL, Column.WRITES)) {
             List<String> serving = period.nodes(
                     column,
                     cell -> cell.serves()
                             && !cell.endsInError()
-                            && (period.phase == Phase.START || cell.lastSuccess - cell.firstSuccess >= JOINED_NANOS));
-            if (serving.size() > 2) {
+                            && (start || cell.lastSuccess - cell.firstSuccess >= JOINED_NANOS));
+            if (start && servedSideBySide(period, column, serving)) {
+                // Before any fault, a node that starts late replaces none of several that serve.
+                expect(
+                        column,
+                        Stream.concat(servers(column).stream(), serving.stream())
+                                .toList());
+            } else if (serving.size() > 2) {
                 expect(column, serving);
             }
         }
+    }
+
+    /** Two nodes are no old and new leader if their present series of successes overlap. */
+    private static boolean servedSideBySide(PeriodCells period, Column column, List<String> nodes) {
+        if (nodes.size() != 2) {
+            return nodes.size() > 2;
+        }
+        CellReplies one = period.cell(column.sum(), nodes.get(0));
+        CellReplies other = period.cell(column.sum(), nodes.get(1));
+        return one.overlaps(other);
     }
 
     /** Notes who served at the end of a period. If two nodes seem to, they may be an old and a new leader. */

@@ -7,6 +7,7 @@ import dev.faultline.harness.run.internal.closing.ReturnToServiceCheck;
 import dev.faultline.harness.run.internal.legacy.HalfShareRecoveryTally;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
+import dev.faultline.harness.store.internal.EvidenceTableRecord;
 import dev.faultline.harness.store.internal.LoadWaitsRecord.Attempts;
 import dev.faultline.harness.store.internal.LoadWaitsRecord.Kind;
 import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
@@ -105,7 +106,10 @@ final class ServiceAfterFaultsRule {
                 : UnexplainedErrorFinder.totalOutage(
                                 run.window().service(),
                                 run.faults(),
-                                run.workload().answers())
+                                run.workload().answers(),
+                                run.table()
+                                        .map(EvidenceTableRecord::silentAtStart)
+                                        .orElse(Set.of()))
                         .stream()
                         .toList();
     }

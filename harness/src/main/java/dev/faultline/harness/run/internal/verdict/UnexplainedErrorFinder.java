@@ -38,17 +38,25 @@ final class UnexplainedErrorFinder {
      * @param failover how long the system may need after a heal before it serves every kind of operation again
      */
     static Optional<String> finalOutage(History history, FaultsRecord faults, Set<String> answers, Duration failover) {
-        return totalOutage(history, faults, answers)
+        return totalOutage(history, faults, answers, Set.of())
                 .or(() -> new StalledOperationFinder(history, faults, answers).outage(failover));
     }
 
-    /** An outage of all operations, the final ones included. */
-    static Optional<String> totalOutage(History history, FaultsRecord faults, Set<String> answers) {
+    /**
+     * An outage of all operations, the final ones included.
+     *
+     * @param standbys the nodes that may retire again if another one serves after them
+     */
+    static Optional<String> totalOutage(
+            History history, FaultsRecord faults, Set<String> answers, Set<String> standbys) {
         long healed = lastHeal(faults);
         List<Operation> served = servedAfter(healed, history, answers);
         long since = served.stream().mapToLong(Operation::completedAt).reduce(healed, Math::max);
         // A standby may refuse final operations long after the other nodes have answered theirs.
-        Set<String> serving = served.stream().map(UnexplainedErrorFinder::node).collect(Collectors.toSet());
+        Set<String> serving = served.stream()
+                .filter(operation -> operation.completedAt() == since || !standbys.contains(node(operation)))
+                .map(UnexplainedErrorFinder::node)
+                .collect(Collectors.toSet());
         List<Operation> unserved = history.operations().stream()
                 .filter(operation -> operation.invokedAt() > since)
                 .filter(operation -> served.isEmpty() || serving.contains(node(operation)))
