@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /** A line of {@code .ci/shards.txt}, which explains its words. A shard that runs a command has no words. */
 public record Shard(int number, List<String> words) {
 
+    private static final List<Row> ROWS = Table.rows();
+
     public static List<Shard> all() {
         return parse(Manual.text(Manual.TOP.resolve(".ci/shards.txt")));
     }
@@ -27,7 +29,7 @@ public record Shard(int number, List<String> words) {
 
     /** The rows that neither the regular test nor a suite runs. */
     public static List<Row> slowRows() {
-        return Table.rows().stream()
+        return ROWS.stream()
                 .filter(row -> row.note(Note.QUICK).isEmpty() && row.suite().isEmpty())
                 .toList();
     }

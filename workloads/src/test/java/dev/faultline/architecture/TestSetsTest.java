@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,8 @@ class TestSetsTest {
     private static final Pattern SWITCH = annotation(
             "(Disabled\\b|(En|Dis)abledIf(System|Environment)|Tag\\((?!\"(cgroups|gate|slow|release|systems)\"))");
     private static final Pattern TEXT_BLOCK = Pattern.compile("(?s)\"{3}.*?\"{3}");
+
+    private static final List<Source> sources = new ArrayList<>();
 
     private record Source(Path file, String text, boolean hasFailsafe) {
         String name() {
@@ -54,7 +57,6 @@ class TestSetsTest {
     /** Maven includes these lines for the smoke set and excludes them for the regular set, so no class can fall between the two. */
     @Test
     void each_line_of_the_smoke_set_selects_whole_classes_without_slow_tests() throws IOException {
-        List<Source> sources = sources();
         assertThat(Files.readAllLines(Manual.TOP.resolve(".ci/smoke-tests.txt")))
                 .filteredOn(line -> !line.isEmpty() && !line.startsWith("#"))
                 .isNotEmpty()
@@ -79,7 +81,7 @@ class TestSetsTest {
     @Test
     void each_class_with_slow_tests_is_in_one_shard() throws IOException {
         assertThat(words().filter(word -> !Shard.selectsRows(word)))
-                .containsExactlyInAnyOrderElementsOf(sources().stream()
+                .containsExactlyInAnyOrderElementsOf(sources.stream()
                         .filter(Source::isSlow)
                         .map(Source::name)
                         .filter(name -> !name.equals("TableIT")) // Its rows are in the shards.
@@ -151,8 +153,7 @@ class TestSetsTest {
 
     @Test
     void no_test_is_switched_off_or_hidden_from_maven() throws IOException {
-        assertThat(sources().stream().filter(Source::isInNoSet).map(Source::name))
-                .isEmpty();
+        assertThat(sources.stream().filter(Source::isInNoSet).map(Source::name)).isEmpty();
     }
 
     @ParameterizedTest
@@ -175,8 +176,8 @@ class TestSetsTest {
         return Shard.all().stream().flatMap(shard -> shard.words().stream());
     }
 
-    private static List<Source> sources() throws IOException {
-        List<Source> sources = new ArrayList<>();
+    @BeforeAll
+    static void readSources() throws IOException {
         for (Path module : Modules.foldersOfAllProfiles()) {
             Path folder = module.resolve("src/test/java");
             if (!Files.isDirectory(folder)) {
@@ -193,6 +194,5 @@ class TestSetsTest {
                 }
             }
         }
-        return sources;
     }
 }
