@@ -43,7 +43,7 @@ class GridService extends SimulatedSystem implements TakesOperations, ReadGuaran
      * A request that failed only because the service misbehaved.
      *
      * @param alone whether no other node would have served it
-     * @param servedBefore whether its node had served such a request before it began to misbehave
+     * @param servedBefore whether such a request had succeeded on its node before that began to misbehave
      */
     record Strike(double time, int phase, boolean alone, boolean servedBefore) {}
 
@@ -195,10 +195,11 @@ class GridService extends SimulatedSystem implements TakesOperations, ReadGuaran
                     case FORGETS -> false;
                 };
         if (!strikes) {
-            if (now() < began) {
+            Completion done = store.execute(spec.workload(), call.function(), call.value());
+            if (now() < began && done.outcome() == Completion.Outcome.OK) {
                 served.add(List.of(node, writes));
             }
-            return store.execute(spec.workload(), call.function(), call.value());
+            return done;
         }
         boolean alone = IntStream.rangeClosed(1, spec.nodes())
                 .noneMatch(other -> isResponsible(other, writes) && !misbehaves(other));

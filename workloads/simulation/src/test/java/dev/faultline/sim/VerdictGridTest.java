@@ -69,7 +69,7 @@ class VerdictGridTest {
     void outages_at_the_edges_of_periods_get_the_right_verdict() {
         assertThat(IntStream.of(
                                 173, 193, 247, 283, 345, 447, 452, 490, 508, 543, 682, 810, 856, 859, 940, 1010, 1039,
-                                1080, 1083, 1120, 1095, 1422)
+                                1080, 1083, 1120, 1095, 1422, 2589)
                         .mapToObj(VerdictGridTest::run))
                 .filteredOn(Result::isWrong)
                 .isEmpty();

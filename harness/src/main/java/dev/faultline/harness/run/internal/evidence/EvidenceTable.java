@@ -51,7 +51,8 @@ public final class EvidenceTable {
      * @param limitNanos the recovery time
      * @param tolerated the share of requests that may end in errors
      * @param routed whether all clients follow the leader
-     * @param spares how many of the clients' nodes their quorum can do without
+     * @param entry the nodes that clients connect to
+     * @param spares how many of those nodes their quorum can do without
      * @param hasLeader whether those nodes have a declared leader
      * @param needsState whether stored state must cross the kills
      */
@@ -62,7 +63,7 @@ public final class EvidenceTable {
             boolean sharded,
             boolean safetyOnly,
             boolean declaresFailover,
-            int nodes,
+            List<String> entry,
             int spares,
             BooleanSupplier hasLeader,
             boolean needsState) {

@@ -44,7 +44,7 @@ final class ServiceDemands {
     }
 
     /**
-     * The quorum must serve. If a fault only takes some nodes away from a serving system, each of them excuses one node.
+     * The quorum must serve. If a fault only takes some nodes away from a serving system, each that served clients excuses one node.
      *
      * @param settled whether no node of the quorum can still be recovering from an earlier fault
      */
@@ -62,11 +62,12 @@ final class ServiceDemands {
                 && removesNodes(faults.get(0), quorum)
                 && !settings.sharded()
                 && !settings.overloads();
-        int lostStandbys =
-                (int) silent.stream().filter(node -> !quorum.contains(node)).count();
+        int lost = (int) settings.entry().stream()
+                .filter(node -> !quorum.contains(node) && !silent.contains(node))
+                .count();
         return asBefore(
                 column -> (everyNode || column.isSum()) && (failover || !column.writes()),
-                everyNode ? harmed + settings.nodes() - quorum.size() - lostStandbys : Integer.MAX_VALUE);
+                everyNode ? harmed + lost : Integer.MAX_VALUE);
     }
 
     /** After a partial partition, a node of the quorum may rightly follow a leader that it cannot reach. */

@@ -98,7 +98,7 @@ record LoadWaitPolicy(Test test, Cluster cluster) {
                 test.system() instanceof Sharded,
                 test.safetyOnly() || test.workload().changesMembers(),
                 waits().declaresFailover(),
-                nodes.size(),
+                topology.entryAmong(nodes),
                 spares,
                 hasLeader,
                 test.workload() instanceof CarriesState && !shrunk);
