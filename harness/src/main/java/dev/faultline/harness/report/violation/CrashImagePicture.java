@@ -49,9 +49,9 @@ public final class CrashImagePicture {
         }
 
         lanes.step(
-                "The power failed",
+                failure.killed() ? "The server was killed" : "The power failed",
                 VerdictProse.sentence(failure.summary()),
-                new TimelineMark(Look.WRONG, "server", end, end + 1, "power failure"));
+                new TimelineMark(Look.WRONG, "server", end, end + 1, failure.killed() ? "kill" : "power failure"));
         List<Line> output = new ArrayList<>(List.of(new Line("cause", failure.diagnosis(), true, -1)));
         startScript(failure, run)
                 .map(Path::toString)

@@ -150,7 +150,8 @@ class ViolationViewTest {
                 calls,
                 List.of("bad record"),
                 "image.tar.gz",
-                "image.sh");
+                "image.sh",
+                false);
         new CrashImagesRecord(4, 0, 1, List.of(), List.of(failure), List.of(), List.of()).write(folder);
 
         assertThat(text(why("crash-image", Map.of())))

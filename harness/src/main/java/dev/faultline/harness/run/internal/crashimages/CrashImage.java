@@ -13,25 +13,28 @@ import java.util.stream.IntStream;
  * @param kept the changes that survive whole, including the durable ones; never modified
  * @param torn the write of which only a part survives, or -1
  * @param tornAt where that part ends; if it is empty, the file has the size of the whole write
+ * @param killed whether only the process died, just before its first change that is not kept
  */
-record CrashImage(DiskRecording disk, int sync, BitSet kept, int torn, long tornAt) {
+record CrashImage(DiskRecording disk, int sync, BitSet kept, int torn, long tornAt, boolean killed) {
     /** The image without any unsynced change. */
     static CrashImage durable(DiskRecording disk, int sync) {
         BitSet kept = new BitSet();
         IntStream.range(0, disk.syncs.get(sync).position())
                 .filter(change -> disk.durableBy(change) < Math.max(1, sync))
                 .forEach(kept::set);
-        return new CrashImage(disk, sync, kept, -1, 0);
+        return new CrashImage(disk, sync, kept, -1, 0, false);
     }
 
     /** The number of changes before the power failure. */
     int position() {
-        return disk.syncs.get(sync).position();
+        return killed ? kept.length() : disk.syncs.get(sync).position();
     }
 
     /** The time of the power failure on the node's clock. */
     long nanos() {
-        return disk.syncs.get(sync).nanos();
+        return position() < disk.syncs.get(sync).position()
+                ? disk.changes.get(position()).nanos()
+                : disk.syncs.get(sync).nanos();
     }
 
     /** The changes that do not survive whole, in their order. */
@@ -74,11 +77,11 @@ record CrashImage(DiskRecording disk, int sync, BitSet kept, int torn, long torn
     }
 
     CrashImage keeping(BitSet more) {
-        return new CrashImage(disk, sync, more, torn >= 0 && more.get(torn) ? -1 : torn, tornAt);
+        return new CrashImage(disk, sync, more, torn >= 0 && more.get(torn) ? -1 : torn, tornAt, killed);
     }
 
     CrashImage tearing(int write, long at) {
-        return new CrashImage(disk, sync, withAllBefore(write).kept, write, at);
+        return new CrashImage(disk, sync, withAllBefore(write).kept, write, at, killed);
     }
 
     /** The same files at the last moment that allows them. Most has been acknowledged then, so one check covers the earlier moments. */
@@ -89,6 +92,28 @@ record CrashImage(DiskRecording disk, int sync, BitSet kept, int torn, long torn
                 change = kept.nextClearBit(change + 1)) {
             last = Math.min(last, disk.durableBy(change));
         }
-        return new CrashImage(disk, last, kept, torn, tornAt);
+        return new CrashImage(disk, last, kept, torn, tornAt, killed);
+    }
+
+    /**
+     * What a kill would leave at the moments whose files are most like these. A kill keeps the pages that a server has changed through a
+     * mapping, of which the recording learns too late, so such a server gets none.
+     */
+    List<CrashImage> nearbyKills() {
+        return IntStream.of(kept.nextClearBit(0), kept.length(), position())
+                .distinct()
+                .filter(end -> !disk.hasMappedWrites() && !disk.isWithinWrite(end))
+                .mapToObj(this::killedBefore)
+                .toList();
+    }
+
+    private CrashImage killedBefore(int change) {
+        BitSet earlier = new BitSet();
+        earlier.set(0, change);
+        int next = IntStream.range(0, sync)
+                .filter(index -> disk.syncs.get(index).position() > change)
+                .findFirst()
+                .orElse(sync);
+        return new CrashImage(disk, next, earlier, -1, 0, true);
     }
 }

@@ -107,8 +107,8 @@ public final class CrashImageDrill implements RunParticipant {
                     stopped,
                     test.recoveryTime(),
                     true);
-            ImageSearch search =
-                    new ImageSearch(disk, check, (diagnosis, result) -> keep(field, check, diagnosis, result));
+            ImageSearch search = new ImageSearch(
+                    disk, check, (key, diagnosis, result) -> keep(field, check, key, diagnosis, result));
             try {
                 if (disk.hasAttributes()) {
                     throw new IllegalStateException("the server uses extended attributes, which images lack");
@@ -146,7 +146,7 @@ public final class CrashImageDrill implements RunParticipant {
     }
 
     /** The archive and the script may hold secrets, so they lie among the captures, which are never passed on with a run. */
-    private void keep(Field field, ImageCheck check, ImageDiagnosis diagnosis, Result result) {
+    private void keep(Field field, ImageCheck check, String key, ImageDiagnosis diagnosis, Result result) {
         CrashImage image = diagnosis.image();
         String name = "crash-image-" + (failures.size() + 1);
         Path archive = folder.captures().resolve(name + ".tar.gz");
@@ -170,14 +170,16 @@ public final class CrashImageDrill implements RunParticipant {
                 result.kind() == ImageCheck.Kind.VIOLATED
                         ? test.workload().checker(test.options()).name()
                         : "restart",
-                ImageSearch.key(image, result),
-                (result.second() ? "after a power failure, a recovery and further writes, " : "after a power failure, ")
+                key,
+                (image.killed() ? "after a kill, " : "after a power failure, ")
+                        + (result.second() ? "a recovery and further writes, " : "")
                         + result.summary(),
                 diagnosis.text(),
                 image.nanos() + toHistory,
                 diagnosis.calls(toHistory),
                 result.log().stream().map(Secrets::mask).toList(),
                 kept ? folder.path().relativize(archive).toString() : null,
-                kept ? folder.path().relativize(script).toString() : null));
+                kept ? folder.path().relativize(script).toString() : null,
+                image.killed()));
     }
 }

@@ -35,6 +35,7 @@ final class DiskRecording {
     private int lastEntry = -1;
     private String ending = "";
     private boolean hasAttributes;
+    private boolean hasMappedWrites;
 
     /**
      * @param position the number of changes before it
@@ -101,6 +102,7 @@ final class DiskRecording {
         int id = Integer.parseInt(words[2]);
         long start = Long.parseLong(words[3]);
         long end = Long.parseLong(words[4]);
+        hasMappedWrites |= words[1].equals("writeback");
         Inode inode = inode(id);
         for (long from = start, to; from < end; from = to) {
             int page = Math.toIntExact(from / FileChange.PAGE);
@@ -242,5 +244,9 @@ final class DiskRecording {
     /** Whether a file has extended attributes, which are not recorded. */
     boolean hasAttributes() {
         return hasAttributes;
+    }
+
+    boolean hasMappedWrites() {
+        return hasMappedWrites;
     }
 }

@@ -66,10 +66,13 @@ record ImageCheck(
         SILENT
     }
 
-    /** @param second whether it comes from the further writes or the second start */
-    record Result(Kind kind, String summary, boolean second, List<String> log) {
+    /**
+     * @param lostWrite the first acknowledged write that is missing; empty if none is known
+     * @param second whether it comes from the further writes or the second start
+     */
+    record Result(Kind kind, String summary, String lostWrite, boolean second, List<String> log) {
         Result(Kind kind, String summary) {
-            this(kind, summary, false, List.of());
+            this(kind, summary, "", false, List.of());
         }
 
         boolean failed() {
@@ -106,6 +109,7 @@ record ImageCheck(
         return new Result(
                 result.kind,
                 result.summary,
+                result.lostWrite,
                 second,
                 result.failed() ? server.status().log() : List.of());
     }
@@ -135,12 +139,15 @@ record ImageCheck(
 
     private Result exit() {
         ImageServer.Status status = server.status();
-        String line = status.log().stream()
+        return new Result(Kind.EXITED, "the server exits with code " + status.exitCode() + lastError(status.log()));
+    }
+
+    static String lastError(List<String> log) {
+        return log.stream()
                 .reduce((earlier, later) ->
                         ERROR.matcher(earlier).find() && !ERROR.matcher(later).find() ? earlier : later)
                 .map(last -> ": " + Excerpts.line(Secrets.mask(last)))
                 .orElse("");
-        return new Result(Kind.EXITED, "the server exits with code " + status.exitCode() + line);
     }
 
     /** The client goes second, because some servers tidy up their files when the last connection closes. */
@@ -189,10 +196,25 @@ record ImageCheck(
         }
         Verdict verdict = test.workload().checker(test.options()).check(History.of(events));
         if (verdict instanceof Invalid invalid) {
-            return new Result(Kind.VIOLATED, summary(invalid.witness()));
+            return new Result(
+                    Kind.VIOLATED, summary(invalid.witness()), lostWrite(invalid.witness()), false, List.of());
         }
         boolean acknowledged = before.stream().anyMatch(event -> event.type() == EventType.OK);
         return new Result(verdict instanceof Valid && acknowledged ? Kind.PASSED : Kind.UNDECIDED, "");
+    }
+
+    static String lostWrite(Witness witness) {
+        if (witness instanceof LinearizabilityWitness register) {
+            return Optional.ofNullable(register.staleness())
+                    .map(Staleness::newer)
+                    .map(write -> register.key() + " " + write.call())
+                    .orElse("");
+        }
+        return witness.cited().stream()
+                .filter(one -> one.culprit() && !one.wrong())
+                .map(one -> one.operation().call())
+                .findFirst()
+                .orElse("");
     }
 
     /** An image's history has invented process numbers and read times, so a register's summary names the values instead. */

@@ -92,6 +92,12 @@ record ImageDiagnosis(CrashImage image, int overtaking) {
     }
 
     String text() {
+        if (image.killed()) {
+            return "a kill is enough" + (image.position() == 0 ? "" : ", after " + text(image.position() - 1))
+                    + (image.position() == image.disk().changes.size()
+                            ? ""
+                            : ", before " + change(image.position()).text());
+        }
         List<Integer> lost = image.lost();
         if (lost.isEmpty()) {
             return "dropped: nothing that had reached the file system";
@@ -173,7 +179,9 @@ record ImageDiagnosis(CrashImage image, int overtaking) {
         }
         for (int index = Math.max(0, image.sync() - CALLS_SHOWN); index <= image.sync(); index++) {
             DiskRecording.Sync sync = disk.syncs.get(index);
-            if (sync.position() > first && !sync.file().isEmpty()) {
+            if (sync.position() > first
+                    && sync.position() <= image.position()
+                    && !sync.file().isEmpty()) {
                 calls.add(new Call(
                         sync.nanos() + offset,
                         "sync",

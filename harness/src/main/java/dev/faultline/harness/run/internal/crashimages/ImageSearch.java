@@ -20,9 +20,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -46,7 +46,7 @@ final class ImageSearch {
     private final ImageCheck patient;
     private final Clock clock;
     private final List<String> shapes;
-    private final BiConsumer<ImageDiagnosis, Result> onFailure;
+    private final FailureListener onFailure;
     private final Map<Subject, Counts> coverage = new TreeMap<>(
             Comparator.comparing(Subject::file).thenComparing(Subject::call).thenComparing(Subject::shape));
 
@@ -58,10 +58,16 @@ final class ImageSearch {
     private final Set<String> decidedCategories = new HashSet<>();
     private final Set<String> failedPatterns = new HashSet<>();
     private final Set<String> failures = new HashSet<>();
+    private final Set<String> lostWrites = new HashSet<>();
     private final List<String> doubts = new ArrayList<>();
     private Duration hurriedLimit = HURRIED_MIN;
     private int secondStarts;
     private int unrepeated;
+
+    interface FailureListener {
+        /** @param key the symptom, which names the image that failed first, even if the diagnosis has found a plainer one */
+        void accept(String key, ImageDiagnosis diagnosis, Result result);
+    }
 
     private static final class Counts {
         int possible;
@@ -69,7 +75,7 @@ final class ImageSearch {
         int failed;
     }
 
-    ImageSearch(DiskRecording disk, ImageCheck patient, BiConsumer<ImageDiagnosis, Result> onFailure) {
+    ImageSearch(DiskRecording disk, ImageCheck patient, FailureListener onFailure) {
         this.disk = disk;
         this.patient = patient;
         this.clock = patient.clock();
@@ -169,6 +175,9 @@ final class ImageSearch {
 
     /** The patient check may take the whole recovery time, so it is made on the smallest image first. */
     private Kind examine(CrashImage image, Result suspicion) {
+        if (lostWrites.contains(suspicion.lostWrite())) {
+            return suspicion.kind();
+        }
         long end = clock.nanos() + TO_MINIMIZE.toNanos();
         Predicate<CrashImage> fails =
                 other -> hurried().check(other, suspicion.second()).kind() == suspicion.kind();
@@ -195,10 +204,24 @@ final class ImageSearch {
             doubt("on a crash image, " + summary + "; " + new ImageDiagnosis(smallest, -1).text());
             return Kind.SILENT;
         }
-        if (failures.add(key(smallest, result))) {
-            onFailure.accept(ImageDiagnosis.of(smallest, fails), result);
+        if ((result.lostWrite().isEmpty() || lostWrites.add(result.lostWrite()))
+                && failures.add(key(smallest, result))) {
+            report(smallest, result, fails);
         }
         return result.kind();
+    }
+
+    /** If a kill does the same harm, no missing sync is to blame. */
+    private void report(CrashImage image, Result result, Predicate<CrashImage> fails) {
+        Optional<CrashImage> kill = image.nearbyKills().stream().filter(fails).findFirst();
+        // A second patient wait for a server that refuses would take the whole recovery time again.
+        Optional<Result> ofKill = kill.map(
+                        other -> result.kind() == Kind.REFUSED ? result : patient.check(other, result.second()))
+                .filter(other -> other.kind() == result.kind());
+        onFailure.accept(
+                key(image, result),
+                ofKill.isPresent() ? new ImageDiagnosis(kill.orElseThrow(), -1) : ImageDiagnosis.of(image, fails),
+                ofKill.orElse(result));
     }
 
     /** Whether a busy machine can explain a failure, or the file system of the images, which may lack something that the server needs. */
@@ -213,7 +236,7 @@ final class ImageSearch {
                 && hurried().check(complete, false).kind() == result.kind();
     }
 
-    static String key(CrashImage image, Result result) {
+    private static String key(CrashImage image, Result result) {
         return (result.kind() == Kind.VIOLATED ? "wrong data" : "no service")
                 + (result.second() ? " one restart later" : "")
                 + (image.lost().isEmpty() ? "" : " after " + new ImageDiagnosis(image, -1).key());

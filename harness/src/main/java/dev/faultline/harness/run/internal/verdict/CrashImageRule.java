@@ -26,10 +26,11 @@ final class CrashImageRule {
             return List.of(
                     new RuleResult.Doubt(Cause.IMAGES_UNDECIDED, "the run ended before it checked a crash image"));
         }
-        if (!images.failures().isEmpty()) {
-            return violation(images.failures());
-        }
         List<RuleResult> results = new ArrayList<>(RuleResult.doubts(Cause.IMAGES_UNDECIDED, images.doubts().stream()));
+        if (!images.failures().isEmpty()) {
+            results.addAll(violation(images.failures()));
+            return results;
+        }
         if (images.distinct() == 0 && results.isEmpty()) {
             results.add(new RuleResult.Doubt(
                     Cause.IMAGES_UNDECIDED, "no acknowledged write was read back from a crash image"));

@@ -44,6 +44,7 @@ public record CrashImagesRecord(
      * @param log the last lines of the server's output
      * @param image the image's archive, relative to the run's directory; null if it could not be kept
      * @param script starts the server on the image, and lies beside it
+     * @param killed whether a kill leaves this image, so that no power failure is needed
      */
     public record Failure(
             String check,
@@ -54,7 +55,8 @@ public record CrashImagesRecord(
             List<Call> calls,
             List<String> log,
             @Nullable String image,
-            @Nullable String script) {}
+            @Nullable String script,
+            boolean killed) {}
 
     /**
      * A file call, or the part of a write that lies in one page.

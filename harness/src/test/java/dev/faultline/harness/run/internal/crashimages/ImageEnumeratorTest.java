@@ -179,6 +179,24 @@ class ImageEnumeratorTest {
     }
 
     @Test
+    void a_kill_keeps_every_earlier_change_and_comes_before_the_next() {
+        DiskRecording disk = new DiskRecording(
+                List.of("0 create 1 2 db", "0 begin", "10 delete 1 0 db", "20 create 1 3 log", "30 end complete"),
+                false);
+
+        List<CrashImage> kills = CrashImage.durable(disk, 1).withAllBefore(2).nearbyKills();
+
+        assertThat(kills)
+                .allMatch(kill -> kill.lost().isEmpty())
+                .extracting(CrashImage::nanos)
+                .containsExactly(20L, 30L);
+        assertThat(new ImageDiagnosis(kills.get(0), -1).text())
+                .isEqualTo("a kill is enough, after the deletion of db, before the creation of log");
+        assertThat(CrashImage.durable(recording("writeback 2 0 4096 0"), 1).nearbyKills())
+                .isEmpty();
+    }
+
+    @Test
     void a_recording_without_its_end_is_rejected() {
         assertThatIllegalStateException().isThrownBy(() -> new DiskRecording(List.of("0 begin"), false));
     }

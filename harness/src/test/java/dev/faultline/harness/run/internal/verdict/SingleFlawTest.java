@@ -296,7 +296,7 @@ class SingleFlawTest {
 
     static Stream<Arguments> drills() {
         var exit = new CrashImagesRecord.Failure(
-                "restart", "no service", "it exits", "dropped: all", 0, List.of(), List.of(), null, null);
+                "restart", "no service", "it exits", "dropped: all", 0, List.of(), List.of(), null, null, false);
         BackupRecord rejected = BackupRecord.STOPPED.withRejection("bad checksum");
         return Stream.of(
                 row("an unfinished restore", "unknown backup-undecided", run -> run.file(BackupRecord.STOPPED::write)),

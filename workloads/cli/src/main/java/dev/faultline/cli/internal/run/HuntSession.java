@@ -323,7 +323,7 @@ final class HuntSession {
             console.line("cause:  " + finding.cause());
         }
         for (CrashImagesRecord.Failure image : images) {
-            console.line("cause:  " + image.diagnosis());
+            console.line("cause:  " + image.diagnosis() + (images.size() > 1 ? " (" + image.key() + ")" : ""));
             CrashImagePicture.startScript(image, folder(finding.round()))
                     .ifPresent(start -> console.command("start:  sh " + Words.inShell(start.toString())));
         }
