@@ -28,6 +28,7 @@ final class AchievedRate {
     private long invocations;
     private double expected;
     private long busyNanos;
+    private long unservedNanos;
 
     private AchievedRate(CallTable calls, ClientTimeWeights time, Conditions conditions) {
         this.calls = calls;
@@ -71,7 +72,9 @@ final class AchievedRate {
         expected += conditions.requested(from, to) * ((double) counted / (double) (to - from));
         calls.around(from, to).filter(this::wasSent).forEach(call -> {
             invocations += calls.invokedAt(call) >= from && calls.invokedAt(call) <= to ? 1 : 0;
-            busyNanos += Math.max(0, Math.min(to, calls.completedAt(call)) - Math.max(from, calls.invokedAt(call)));
+            long waited = Math.max(0, Math.min(to, calls.completedAt(call)) - Math.max(from, calls.invokedAt(call)));
+            busyNanos += waited;
+            unservedNanos += calls.reply(call).serves() ? 0 : waited;
         });
     }
 
@@ -95,7 +98,12 @@ final class AchievedRate {
         Cause cause = cause(outside);
         String warning = format(
                 "In the periods without faults, clients sent only %.0f %% of the requested load. %s",
-                Math.floor(100 * (double) invocations / expected), cause.advice());
+                Math.floor(100 * (double) invocations / expected),
+                2 * unservedNanos > busyNanos
+                                && unservedNanos > nanos
+                                && cause.word().equals(RateFigures.MACHINE_SATURATED)
+                        ? "They waited mostly for requests that the system did not serve, so look at its logs first. This machine was busy too."
+                        : cause.advice());
         return new RateFigures(requested, achieved, outside, cause.word(), warning);
     }
 

@@ -54,6 +54,9 @@ final class AvailabilityRules {
         if (run.ownLoad().withoutClient()) {
             return RuleResult.exempt("only the port was probed");
         }
+        if (!run.load().unhealthy().isEmpty()) {
+            return List.of(new RuleResult.Undecided("the system was not healthy before the faults either"));
+        }
         long healed = UnexplainedErrorFinder.lastHeal(run.faults());
         long served = run.window().service().operations().stream()
                 .filter(call -> call.invokedAt() >= healed && run.serves(call))

@@ -133,6 +133,7 @@ enum Claim {
                 DrillRules::backupRestores,
                 DrillRules::backupIsRecent,
                 Rule.required(DrillRules::objectivesWereMet),
+                DrillRules::errorReplies,
                 CoverageGapRules::silentAlertRules,
                 CoverageGapRules::availability);
     }

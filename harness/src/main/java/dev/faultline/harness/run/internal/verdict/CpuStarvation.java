@@ -8,7 +8,6 @@ import dev.faultline.harness.objective.figure.Unit;
 import dev.faultline.harness.objective.internal.LatencyMetric;
 import dev.faultline.harness.objective.internal.Metric;
 import dev.faultline.harness.store.MetricsRecord.Outcome;
-import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.internal.CpuWait;
 import java.util.EnumSet;
@@ -70,7 +69,13 @@ record CpuStarvation(long longest, double share) {
     static Optional<Notice> notice(StoredRun run) {
 
         return of(run).map(waits -> new Notice(waits.sentence(), waits.share >= SHARE_LASTING))
-                .or(() -> saturation(run).map(sentence -> new Notice(sentence, false)));
+                .or(() -> saturation(run).map(sentence -> new Notice(sentence, false)))
+                .map(notice -> {
+                    PromptErrorReplies replies = PromptErrorReplies.of(run);
+                    return replies.areMostFailures()
+                            ? new Notice(notice.sentence + ", but " + replies.sentence(), false)
+                            : notice;
+                });
     }
 
     private static Optional<String> saturation(StoredRun run) {
@@ -93,10 +98,10 @@ record CpuStarvation(long longest, double share) {
     }
 
     /** The same objectives, except that a miss which the waits can explain is undecided. */
-    Objectives against(Objectives objectives, RunFigures figures, TestRecord test) {
+    Objectives against(Objectives objectives, RunFigures figures, StoredRun run) {
         return new Objectives(objectives.outcomes().stream()
                 .map(outcome -> outcome.kind() == VerdictKind.INVALID
-                                && explains(Objective.parse(outcome.objective()), figures, test)
+                                && explains(Objective.parse(outcome.objective()), figures, run)
                         ? new Outcome(
                                 outcome.objective(),
                                 VerdictKind.UNKNOWN.word(),
@@ -107,8 +112,17 @@ record CpuStarvation(long longest, double share) {
                 .toList());
     }
 
-    private boolean explains(Objective objective, RunFigures figures, TestRecord test) {
+    private boolean explains(Objective objective, RunFigures figures, StoredRun run) {
         if (objective.figure().filter(NOT_TIMED_BY_CLIENTS::contains).isPresent()) {
+            return false;
+        }
+        // After a fault, a starved system restarts slowly, and its proxy sends prompt errors for longer.
+        if (run.faults().faults().isEmpty()
+                && objective
+                        .metric()
+                        .filter(metric -> metric.unit() == Unit.PERCENT)
+                        .isPresent()
+                && PromptErrorReplies.of(run).miss(objective.bound())) {
             return false;
         }
         if (share >= SHARE_SEVERE || objective.metric().isEmpty()) {
@@ -118,7 +132,7 @@ record CpuStarvation(long longest, double share) {
         double miss = metric.worst(figures)
                 .map(worst -> Math.abs(worst.value() - objective.bound()))
                 .orElse(Double.MAX_VALUE);
-        boolean causesTimeouts = test.opTimeoutSeconds() * 1e9 <= MARGIN * longest;
+        boolean causesTimeouts = run.test().opTimeoutSeconds() * 1e9 <= MARGIN * longest;
         if (Double.isInfinite(miss)) {
             return causesTimeouts;
         }

@@ -7,6 +7,7 @@ import dev.faultline.harness.run.internal.verdict.analysis.FatalLogCheck;
 import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.run.internal.verdict.analysis.UserImageLogCheck;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
+import dev.faultline.harness.store.internal.RestartCounts;
 import dev.faultline.harness.store.internal.VerdictDetailLines;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.internal.RunsUserImages;
@@ -14,6 +15,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The rules that no process crashed or logged a fatal message. */
 final class CrashRules {
@@ -31,9 +34,14 @@ final class CrashRules {
         }
         // The last look at the processes is a part of the recovery.
         int watched = run.faults().recovery() == null ? 0 : run.test().nodes().size();
+        Set<String> restarted =
+                new TreeSet<>(RestartCounts.read(run.folder()).nodes().keySet());
         return RuleResult.evidence(
                 watched,
-                "the processes of " + NameListFormat.count(watched, "node") + " were watched, and none crashed");
+                "the processes of " + NameListFormat.count(watched, "node") + " were watched, and "
+                        + (restarted.isEmpty()
+                                ? "none crashed"
+                                : "only " + String.join(", ", restarted) + " exited, which a restart policy excuses"));
     }
 
     /** The incidents that are failures of the system. A crash-point search reports in this way that the system no longer served. */

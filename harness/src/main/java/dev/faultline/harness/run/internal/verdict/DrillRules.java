@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.harness.objective.Figure;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
@@ -64,6 +65,19 @@ final class DrillRules {
                         + ToleratedEventRemarks.seconds(backup.loss().lag()) + " of the "
                         + ToleratedEventRemarks.seconds(load)
                         + " of load before it, and no backup-lag objective allows that"));
+    }
+
+    /** A missed objective has no counterexample that would show the errors. */
+    static List<RuleResult> errorReplies(StoredRun run) {
+        if (run.test().objectives().isEmpty()
+                || !(run.measured().objectives().finding().verdict() instanceof Invalid)) {
+            return List.of();
+        }
+        PromptErrorReplies replies = PromptErrorReplies.of(run);
+        return replies.areMostFailures()
+                ? List.of(new RuleResult.Remark(
+                        replies.sentence(), !(run.ofWorkload().verdict() instanceof Invalid)))
+                : List.of();
     }
 
     static List<RuleResult> objectivesWereMet(StoredRun run) {

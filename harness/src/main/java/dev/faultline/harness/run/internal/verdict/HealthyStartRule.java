@@ -47,7 +47,12 @@ final class HealthyStartRule {
         }
         String counts = String.format(
                 Locale.ROOT, "%,d of %,d requests were served before any fault", served.size(), ended.size());
-        List<RuleResult> results = new ArrayList<>(RuleResult.evidence(served.size(), counts));
+        List<RuleResult> results = new ArrayList<>(RuleResult.evidence(
+                served.size(),
+                counts
+                        + (waited && served.size() < ended.size()
+                                ? ", counting the warm-up, whose failures are excused"
+                                : "")));
         if (waited && 3 * served.size() < ended.size()) {
             results.add(new RuleResult.Remark("the steady state came late: only " + counts));
         }

@@ -94,7 +94,7 @@ final class Measurements {
         Objectives byMetrics = withoutGainFromWaits(Objectives.judge(wanted, metrics, run.faults(), folder));
         Objectives unstarved = CpuStarvation.of(run)
                 .map(starved -> starved.against(
-                        byMetrics, new RunFigures(metrics, run.faults().faults()), test))
+                        byMetrics, new RunFigures(metrics, run.faults().faults()), run))
                 .orElse(byMetrics);
         Objectives reached = UnusedDependencyFinder.against(unstarved, run);
         objectives = run.replicas().map(replicas -> replicas.against(reached)).orElse(reached);

@@ -465,4 +465,21 @@ class DisclosureTest {
         assertThat(verdict.verdict()).isEqualTo("unknown");
         assertThat(codes(verdict).contains("cpu-starved")).isEqualTo(named);
     }
+
+    @ParameterizedTest
+    @CsvSource({"HTTP 503, invalid", "HTTP 504, unknown", "timeout, unknown"})
+    void prompt_error_replies_are_not_blamed_on_the_machine(String error, String expected) throws IOException {
+        load(0, 0);
+        for (int i = 0; i < 40; i++) {
+            recorded.unknown(1 + i, 3020 + 50L * i, 3070 + 50L * i, "add", 1000L + i, error);
+        }
+        try (JsonLines waits = new JsonLines(CpuWait.in(folder))) {
+            waits.append(List.of(new CpuWait(nanos(9000), nanos(5000))));
+        }
+
+        VerdictRecord verdict = judge(List.of("success-rate>=99%"));
+
+        assertThat(verdict.verdict()).as(verdict.sentence()).isEqualTo(expected);
+        assertThat(String.valueOf(verdict.clue()).contains("HTTP 503")).isEqualTo(expected.equals("invalid"));
+    }
 }
