@@ -19,17 +19,18 @@ public final class OptionValueParser {
     private static final Map<String, Double> NANOS = Map.of("us", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
 
     /** Our names of faults and options, each with what other tools call it. */
-    private static final Map<String, List<String>> SYNONYMS = Map.of(
-            "kill", List.of("crash", "sigkill", "pod-kill", "container-kill"),
-            "slow", List.of("latency", "delay", "lag"),
-            "pause", List.of("freeze", "hang", "sigstop"),
-            "partition", List.of("netsplit", "split-brain", "blackhole"),
-            "pressure", List.of("stress", "cpu", "memory"),
-            "time-limit", List.of("duration", "time"),
-            "faults", List.of("nemesis", "chaos"),
-            "concurrency", List.of("vus", "users", "threads", "clients"),
-            "rate", List.of("rps", "qps"),
-            "system", List.of("file", "compose"));
+    private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(
+            Map.entry("kill", List.of("crash", "sigkill", "pod-kill", "container-kill")),
+            Map.entry("slow", List.of("latency", "delay", "lag")),
+            Map.entry("pause", List.of("freeze", "hang", "sigstop")),
+            Map.entry("partition", List.of("netsplit", "split-brain", "blackhole")),
+            Map.entry("pressure", List.of("stress", "cpu", "memory")),
+            Map.entry("time-limit", List.of("duration", "time")),
+            Map.entry("faults", List.of("nemesis", "chaos")),
+            Map.entry("concurrency", List.of("vus", "users", "threads", "clients")),
+            Map.entry("rate", List.of("rps", "qps")),
+            Map.entry("system", List.of("f", "file", "compose")),
+            Map.entry("objectives", List.of("thresholds", "slo", "slos")));
 
     private OptionValueParser() {}
 

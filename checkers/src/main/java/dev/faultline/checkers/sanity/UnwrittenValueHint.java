@@ -71,6 +71,7 @@ final class UnwrittenValueHint {
         }
         List<Operation> operations = suspect.operations();
         List<Operation> failed = suspect.failed().stream()
+                .filter(operation -> operation.invokedRank() < badOp.completedRank())
                 .filter(operation -> Objects.equals(put(register, operation.crashed()), found))
                 .toList();
         return failed.isEmpty()

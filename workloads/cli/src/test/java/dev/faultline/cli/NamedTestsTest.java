@@ -227,6 +227,17 @@ class NamedTestsTest {
     }
 
     @Test
+    void tests_outside_the_section_are_rejected_with_their_place() throws IOException {
+        assertThat(printed(254, "run", write("compose.yaml", COMPOSE + "tests: {mine: {}}")))
+                .contains("belongs under x-faultline");
+        assertThat(printed(
+                        254,
+                        "run",
+                        write("compose.yaml", COMPOSE.replace("x-faultline", "x-faultine") + "  tests: {mine: {}}")))
+                .contains("Did you mean x-faultline?");
+    }
+
+    @Test
     void a_name_is_found_in_a_parent_directory_and_ignored_tests_are_mentioned() throws Exception {
         String file = write("compose.yaml", COMPOSE + "  tests: {mine: {workload: set}}");
         Path below = Files.createDirectory(folder.resolve("src"));

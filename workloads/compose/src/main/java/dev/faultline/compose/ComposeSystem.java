@@ -112,6 +112,9 @@ public final class ComposeSystem {
         Setting top = ComposeFile.unchecked(sources, environment);
         Setting section = top.get(ComposeFile.SECTION).orElse(top);
         List<DeclaredTest> tests = DeclaredTest.allIn(section);
+        if (tests.isEmpty()) {
+            DeclaredTest.rejectMisplaced(top, ComposeFile.SECTION);
+        }
         if (top.get("services").isPresent()) {
             return tests.stream()
                     .map(test -> test.withDefault("--system", path))

@@ -3,6 +3,7 @@ package dev.faultline.compose.internal;
 import static dev.faultline.harness.run.internal.settings.Setting.STOP_ON_VIOLATION;
 import static dev.faultline.harness.run.internal.settings.Setting.all;
 
+import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -66,6 +67,18 @@ public record DeclaredTest(
             String key = entry.name();
             if (!own.contains(key) && (OF_SUBJECT.contains(key) || rows().containsKey(key))) {
                 throw entry.wrong("belongs to a test, as in tests: {my-test: {" + key + ": ...}}");
+            }
+        }
+    }
+
+    /** Rejects tests that a slip has put outside the section, since {@code run} would go on without them. */
+    public static void rejectMisplaced(Setting top, String section) {
+        for (Setting entry : top.entries()) {
+            if (entry.name().equals(KEY) && top.get(section).isPresent()) {
+                throw entry.wrong("belongs under " + section + "; indent it");
+            }
+            if (top.get(section).isEmpty() && OptionValueParser.distance(entry.name(), section) <= 2) {
+                throw entry.wrong("is ignored. Did you mean " + section + "?");
             }
         }
     }

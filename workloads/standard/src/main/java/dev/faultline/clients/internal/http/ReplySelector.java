@@ -21,12 +21,19 @@ import java.util.stream.Stream;
 record ReplySelector(String text, List<Step> steps, Optional<JqFilter> filter, boolean isList) {
     static final ReplySelector WHOLE = new ReplySelector("$", List.of());
 
+    private static final int STEPS_MAX = 200;
     private static final Pattern IN_HEAD = Pattern.compile("(header|cookie)\\s+([\\w!#$%&'*+.^`|~-]+)");
     private static final Pattern PATH_STEP = Pattern.compile(
             "\\.([\\p{L}\\w-]+)|\\['([^'\\\\]*)']|\\[\"([^\"\\\\]*)\"]|\\[(-?\\d{1,9})]|\\.\\*|\\[\\*]");
 
     /** A member's name or an array index; empty for the wildcard. */
     record Step(Optional<String> name) {}
+
+    ReplySelector {
+        if (steps.size() > STEPS_MAX) {
+            throw new IllegalArgumentException("a path can have at most " + STEPS_MAX + " steps, not " + steps.size());
+        }
+    }
 
     private ReplySelector(String text, List<Step> steps) {
         this(text, steps, Optional.empty(), false);

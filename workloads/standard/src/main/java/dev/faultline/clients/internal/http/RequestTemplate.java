@@ -139,7 +139,8 @@ record RequestTemplate(
         if (Reply.parsed(json.fill(allowed.stream().collect(Collectors.toMap(name -> name, name -> 1L))))
                 .isEmpty()) {
             throw new IllegalArgumentException(
-                    "the body is not valid JSON: " + text + " (for another format, set the header Content-Type)");
+                    "the body is not valid JSON: " + text
+                            + " (for another format, set the header Content-Type); write a placeholder as {value}, not as ${value} or {{value}}");
         }
         return json;
     }
