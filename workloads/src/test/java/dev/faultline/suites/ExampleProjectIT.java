@@ -22,7 +22,8 @@ class ExampleProjectIT {
         assertThat(failures).as(String.join("\n", project.output())).hasSize(2);
         assertThat(failure(failures, "readsThroughRaft")).isEmpty();
         assertThat(failure(failures, "readsFromFollowers"))
-                .startsWith("expected VALID, but the run is\nINVALID  key ")
+                .startsWith("expected VALID, but the run is\nINVALID  ")
+                .contains("\n  1. ", "\n  key ")
                 .contains(" is not linearizable: process ")
                 .containsPattern("\n  process \\d+ \\(n\\d\\) read \\S+ from [\\d.]+ to [\\d.]+ s\n")
                 .contains("; the fault is proved for that time: ")

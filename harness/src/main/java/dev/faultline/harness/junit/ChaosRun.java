@@ -80,10 +80,10 @@ public record ChaosRun(TestRecord test, VerdictRecord verdict, FaultsRecord faul
         VerdictRecord shown = OptionNameTranslator.in(verdict());
         StringBuilder text = new StringBuilder(shown.verdict().toUpperCase(Locale.ROOT))
                 .append("  ")
-                .append(shown.sentence());
+                .append(String.join("\n  ", Diagnosis.outline(folder, shown)));
         VerdictDetailLines.of(shown, shown.story())
                 .forEach(line -> text.append("\n  ").append(line));
-        Diagnosis.outline(folder, shown).forEach(line -> text.append("\n  ").append(line));
+
         return text.append("\nseed:   ")
                 .append(seed())
                 .append("\nagain:  ")

@@ -219,7 +219,10 @@ class ChaosExtensionTest {
     void a_failure_tells_verdict_story_seed_command_and_report() {
         EngineExecutionResults executed = executeMethod(Bad.class, "assertsValid");
         assertThat(failure(executed))
-                .contains("expected VALID, but the run is\nINVALID  the history is not linearizable: process ")
+                .contains(
+                        "expected VALID, but the run is\nINVALID  ",
+                        "\n  1. ",
+                        "\n  the history is not linearizable: process ")
                 .containsPattern("\n  process \\d+ \\(n\\d\\) read nil from ")
                 .contains("\nseed:   42\n")
                 .contains("\nagain:  mvn test -pl harness -am -Dsurefire.failIfNoSpecifiedTests=false "

@@ -76,6 +76,9 @@ class DiagnosisTest {
                         ChaosRun.read(folder.resolve("latest")).explained()))
                 .allSatisfy(output -> assertThat(output.replaceAll(" +", " "))
                         .contains(diagnosis.get("headline").asText(), "F2 cut the leader", "F2 touched"));
+        assertThat(folder.resolve("j.xml"))
+                .content()
+                .contains("message=\"INVALID " + diagnosis.get("headline").asText());
         assertThat(text).contains("operation: add ", "Its log lines:");
         assertThat(json(ended(1, "analyze latest --json")).get("diagnosis")).isEqualTo(diagnosis);
     }

@@ -6,6 +6,7 @@ import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,13 +77,24 @@ public record Diagnosis(
         return Optional.of(file(run)).filter(Files::exists).map(file -> Json.read(file, Diagnosis.class));
     }
 
-    /** The headline, the steps and the timing of a violation, for a message that also has the checker's words. */
+    /**
+     * The beginning of a run's message for CI, with at least one line. A counterexample gives its headline, steps and timing, and then the
+     * checker's sentence. Other verdicts say most in their own sentence, so that comes first.
+     */
     public static List<String> outline(RunFolder run, VerdictRecord verdict) {
-        return read(run).filter(any -> verdict.kind() == VerdictKind.INVALID).stream()
-                .flatMap(found ->
-                        Stream.of(Stream.of(found.headline), found.numbered(Item::title), found.timing().stream()))
-                .flatMap(lines -> lines)
-                .toList();
+        Diagnosis found = verdict.kind() == VerdictKind.INVALID ? read(run).orElse(null) : null;
+        if (found == null) {
+            return List.of(verdict.sentence());
+        }
+        boolean ownWords =
+                !verdict.violations().isEmpty() && !found.headline.equalsIgnoreCase(verdict.sentence() + ".");
+        List<String> lines = new ArrayList<>(List.of(ownWords ? found.headline : verdict.sentence()));
+        found.numbered(Item::title).forEach(lines::add);
+        found.timing().ifPresent(lines::add);
+        if (ownWords) {
+            lines.add(verdict.sentence());
+        }
+        return lines;
     }
 
     public Stream<String> numbered(Function<Item, String> text) {

@@ -46,12 +46,15 @@ public final class RunResult {
         if (expected != VerdictKind.VALID) {
             details.add("The expected verdict is " + expected + ".");
         }
-        stored.ifPresent(run -> details.addAll(Diagnosis.outline(run.folder(), run.verdict())));
+        List<String> outline = stored.filter(any -> outcome.kind() == VerdictKind.INVALID)
+                .map(run -> Diagnosis.outline(run.folder(), run.verdict()))
+                .orElse(List.of(outcome.sentence()));
+        details.addAll(outline.subList(1, outline.size()));
         details.addAll(explanation());
         return new TestCase(
                 name,
                 status,
-                TestCase.headline(outcome.verdict(), Secrets.mask(outcome.sentence())),
+                TestCase.headline(outcome.verdict(), Secrets.mask(outline.get(0))),
                 details,
                 stored.map(StoredRun::keyMetrics).orElse(List.of()),
                 report().orElse(""),

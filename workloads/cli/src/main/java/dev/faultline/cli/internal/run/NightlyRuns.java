@@ -87,13 +87,14 @@ final class NightlyRuns {
                 expected = verdict.verdict();
                 console.line("the run passes, because its data is valid and its log shows a known stall of the system");
             }
+            List<String> outline = Diagnosis.outline(checked.folder(), verdict);
             String report = "../" + results.relativize(checked.folder().report());
             return new Ran(
                     seed.value(),
                     verdict.verdict(),
                     expected,
-                    verdict.sentence(),
-                    Stream.concat(Diagnosis.outline(checked.folder(), verdict).stream(), verdict.story().stream())
+                    outline.get(0),
+                    Stream.concat(outline.stream().skip(1), verdict.story().stream())
                             .toList(),
                     report,
                     command,
