@@ -9,6 +9,7 @@ import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.linear.KeyBy;
@@ -40,11 +41,15 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements FindingChecker {
     @Override
     public Finding find(History history) {
         Map<String, Object> details = new LinkedHashMap<>();
-        Verdict verdict = decide(history, details);
-        return new Finding(name(), verdict, verdict instanceof Valid ? details : Map.of());
+        List<Finding> violations = new ArrayList<>();
+        Verdict verdict = decide(history, details, violations);
+        return violations.stream()
+                .reduce(AnomalyKinds::merge)
+                .orElseGet(() -> new Finding(name(), verdict, verdict instanceof Valid ? details : Map.of()));
     }
 
-    private Verdict decide(History history, Map<String, Object> details) {
+    /** Collects the findings of the invalid keys, and returns the verdict of the others. */
+    private Verdict decide(History history, Map<String, Object> details, List<Finding> violations) {
         Map<@Nullable Object, Operations> parts;
         try {
             Operations all = history.columns();
@@ -69,7 +74,17 @@ record PerKeyChecker(Checker checker, KeyBy keyBy) implements FindingChecker {
                 details.putIfAbsent(Finding.NOT_CHECKED, gaps);
             }
             if (verdict instanceof Invalid invalid) {
-                return Verdict.invalid(new OfKey(key, invalid.witness()));
+                List<String> further = AnomalyKinds.further(finding).stream()
+                        .map(sentence -> "key " + key + ": " + sentence)
+                        .toList();
+                violations.add(new Finding(
+                        name(),
+                        Verdict.invalid(new OfKey(key, invalid.witness())),
+                        Map.of(
+                                AnomalyKinds.DETAIL,
+                                AnomalyKinds.in(finding.details()),
+                                AnomalyKinds.FURTHER,
+                                further)));
             }
             if (verdict instanceof Unknown unknown && worst instanceof Valid) {
                 worst = unknown.kind().because("key " + key + ": " + unknown.cause());

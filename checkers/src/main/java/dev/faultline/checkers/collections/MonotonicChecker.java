@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Operations;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.internal.FilledArrays;
 import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.internal.PrecomputedWitness;
@@ -158,7 +159,7 @@ public final class MonotonicChecker implements FindingChecker {
             Verdict verdict = !back.isEmpty()
                     ? Verdict.invalid(witness())
                     : compared == 0 ? Unknown.Kind.NOTHING_TESTED.because("no read followed another") : Verdict.valid();
-            return new Finding(name, verdict, details);
+            return AnomalyKinds.one("went back", name, verdict, details);
         }
 
         private PrecomputedWitness witness() {

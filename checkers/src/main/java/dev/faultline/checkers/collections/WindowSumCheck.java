@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Compares a history with its last replay, by the rules of {@link WindowChecker}. */
 final class WindowSumCheck {
@@ -99,16 +101,24 @@ final class WindowSumCheck {
         return details;
     }
 
-    /** Reports violations in the log first, because they may be the cause of wrong sums. */
-    /** Sums are compared with the log, so they prove nothing further once the log has lost events. */
+    /** Sums are compared with the log, so those of a key prove nothing further once its log has lost events. */
     AnomalyKinds kinds() {
+        Set<Long> damaged = sends.entrySet().stream()
+                .filter(send -> send.getValue().completedRank() < replay.invokedRank()
+                        && log.offsetsOf(send.getKey()).isEmpty())
+                .map(send -> send.getKey().get(0))
+                .collect(Collectors.toSet());
+        boolean wrongSum = wrong.stream()
+                .flatMap(read -> ReportedWindowSums.of(read).differences(log).stream())
+                .anyMatch(difference -> !damaged.contains(difference.window().key()));
         return new AnomalyKinds()
                 .add("lost", !lost.isEmpty())
                 .add("surplus", !surplus.isEmpty())
-                .add("wrong sum", lost.isEmpty() && !wrong.isEmpty())
-                .add("went back", lost.isEmpty() && progress.regression().isPresent());
+                .add("wrong sum", wrongSum)
+                .add("went back", progress.regression(damaged).isPresent());
     }
 
+    /** Reports violations in the log first, because they may be the cause of wrong sums. */
     Verdict verdict() {
         if (!lost.isEmpty()) {
             return Verdict.invalid(lostEvents());
@@ -123,7 +133,7 @@ final class WindowSumCheck {
         if (!wrong.isEmpty()) {
             return Verdict.invalid(wrongSums());
         }
-        return progress.regression().<Verdict>map(Verdict::invalid).orElseGet(this::withoutViolation);
+        return progress.regression(Set.of()).<Verdict>map(Verdict::invalid).orElseGet(this::withoutViolation);
     }
 
     private Witness lostEvents() {

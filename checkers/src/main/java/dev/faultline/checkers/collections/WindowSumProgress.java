@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,7 +71,7 @@ final class WindowSumProgress {
     }
 
     /** Finds the first result with a lower offset than one that completed before it began. */
-    Optional<Witness> regression() {
+    Optional<Witness> regression(Set<Long> ignoredKeys) {
         List<Answer> byEnd = answers.stream()
                 .sorted(Comparator.comparingInt(answer -> answer.read.completedRank()))
                 .toList();
@@ -80,6 +81,7 @@ final class WindowSumProgress {
             while (byEnd.get(ended).read.completedRank() < answer.read.invokedRank()) {
                 Answer next = byEnd.get(ended++);
                 IntStream.range(0, next.reach.size())
+                        .filter(key -> !ignoredKeys.contains((long) key))
                         .forEach(key ->
                                 furthest.merge(key, next, (one, other) -> one.of(key) > other.of(key) ? one : other));
             }

@@ -4,8 +4,9 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.TellsVacuity;
-import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +14,10 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
- * A checker with further checks for the histories that it finds valid. Whatever the base checker rejects stays
+ * A checker with further checks. Whatever the base checker rejects stays
  * rejected, so a check during the run can use the base checker alone.
  *
- * @param further takes the history and the valid finding of the base checker, and returns the final finding
+ * @param further takes the history and the finding of the base checker, which may be invalid, and returns that finding or a revised one
  * @param evidence finds vacuous histories that the base checker does not recognize
  */
 public record ChainedChecker(Checker base, BiFunction<History, Finding, Finding> further, TellsVacuity evidence)
@@ -53,8 +54,10 @@ public record ChainedChecker(Checker base, BiFunction<History, Finding, Finding>
 
     @Override
     public Verdict check(History history) {
-        return extended(history, new Finding(name(), base.check(history), Map.of()))
-                .verdict();
+        Verdict verdict = base.check(history);
+        return verdict instanceof Invalid
+                ? verdict
+                : extended(history, new Finding(name(), verdict, Map.of())).verdict();
     }
 
     @Override
@@ -63,7 +66,23 @@ public record ChainedChecker(Checker base, BiFunction<History, Finding, Finding>
     }
 
     private Finding extended(History history, Finding found) {
-        return found.verdict() instanceof Valid ? further.apply(history, found) : found;
+        if (found.verdict() instanceof Invalid) {
+            return AnomalyKinds.merge(found, beside(history, found));
+        }
+        if (found.verdict() instanceof Unknown unknown) {
+            Finding other = unknown.kind() == Unknown.Kind.LIMIT ? beside(history, found) : found;
+            return other.verdict() instanceof Invalid ? AnomalyKinds.merge(other, found) : found;
+        }
+        return further.apply(history, found);
+    }
+
+    /** A broken system can return values that the further check cannot read. That must not undo the base checker's finding. */
+    private Finding beside(History history, Finding found) {
+        try {
+            return further.apply(history, found);
+        } catch (RuntimeException e) {
+            return new Finding(name(), Unknown.Kind.UNREADABLE.because("a further check failed: " + e), Map.of());
+        }
     }
 
     @Override

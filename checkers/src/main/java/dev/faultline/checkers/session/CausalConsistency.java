@@ -9,6 +9,7 @@ import dev.faultline.checkers.txn.CausalTransactions;
 import dev.faultline.checkers.txn.Isolation;
 import dev.faultline.checkers.txn.RwRegisterChecker;
 import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.TellsVacuity;
 import dev.faultline.checkers.verdict.Unknown;
@@ -80,6 +81,11 @@ public final class CausalConsistency implements Checker, TellsVacuity {
 
     @Override
     public Verdict check(History history) {
+        return find(history).verdict();
+    }
+
+    @Override
+    public Finding find(History history) {
         return registers.check(history, name(), this::decide, several -> checkWhole(history, several));
     }
 

@@ -3,13 +3,16 @@ package dev.faultline.checkers.session;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.model.MultiRegister;
 import dev.faultline.checkers.model.Register;
+import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -23,10 +26,13 @@ record RegisterAnalysis(KeyBy keyBy, Register each) {
     /** One register, or those that transactions name. */
     static final RegisterAnalysis ONE = new RegisterAnalysis(KeyBy.NONE, new Register());
 
+    static final String UNWRITTEN = "unwritten value";
+    static final String OUT_OF_ORDER = "out of order";
+
     /**
      * Checks the accesses. VALID becomes UNKNOWN if ambiguous reads were left out or a transaction has several steps.
      */
-    Verdict check(History history, String name, Function<SessionAccesses, Verdict> model) {
+    Finding check(History history, String name, Function<SessionAccesses, Verdict> model) {
         return check(history, name, model, RegisterAnalysis::onlyBySteps);
     }
 
@@ -35,7 +41,7 @@ record RegisterAnalysis(KeyBy keyBy, Register each) {
      *
      * @param whole checks the transactions as units if their steps show no violation; it receives the first of them
      */
-    Verdict check(
+    Finding check(
             History history,
             String name,
             Function<SessionAccesses, Verdict> model,
@@ -44,16 +50,26 @@ record RegisterAnalysis(KeyBy keyBy, Register each) {
         try {
             steps = ReadWriteColumns.of(history, keyBy, each);
         } catch (MalformedOperation e) {
-            return Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage()));
+            return new Finding(name, Unknown.Kind.UNREADABLE.because(String.valueOf(e.getMessage())), Map.of());
         }
         SessionAccesses accesses = SessionAccesses.of(steps);
-        if (accesses.impossible != SessionAccesses.NONE) {
-            return Verdict.invalid(ViolationExplainer.impossible(accesses, name));
-        }
         Verdict verdict = model.apply(accesses);
-        if (verdict instanceof Invalid) {
-            return verdict;
+        if (accesses.impossible == SessionAccesses.NONE) {
+            return AnomalyKinds.one(
+                    OUT_OF_ORDER,
+                    name,
+                    verdict instanceof Invalid ? verdict : withoutViolation(accesses, verdict, whole),
+                    Map.of());
         }
+        return AnomalyKinds.merge(
+                AnomalyKinds.one(
+                        UNWRITTEN, name, Verdict.invalid(ViolationExplainer.impossible(accesses, name)), Map.of()),
+                AnomalyKinds.one(OUT_OF_ORDER, name, verdict, Map.of()));
+    }
+
+    private static Verdict withoutViolation(
+            SessionAccesses accesses, Verdict verdict, Function<Operation, Verdict> whole) {
+        ReadWriteColumns steps = accesses.steps;
         if (accesses.ambiguous != SessionAccesses.NONE) {
             return Unknown.Kind.UNREADABLE.because("it is unknown which write process "
                     + steps.operation(accesses.ambiguous).process() + " read: " + steps.shown(accesses.ambiguous)

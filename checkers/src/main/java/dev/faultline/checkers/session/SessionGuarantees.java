@@ -12,8 +12,10 @@ import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -97,7 +99,7 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
 
     @Override
     public Verdict check(History history) {
-        return registers.check(history, name(), this::decide);
+        return registers.check(history, name(), this::decide).verdict();
     }
 
     /**
@@ -105,18 +107,21 @@ public final class SessionGuarantees implements Checker, TellsVacuity {
      */
     @Override
     public Finding find(History history) {
-        Verdict verdict = check(history);
-        Map<String, Object> details = new LinkedHashMap<>();
-        AnomalyKinds kinds = new AnomalyKinds();
-        if (required.size() > 1 && verdict instanceof Invalid) {
-            for (SessionGuarantee guarantee : required) {
-                SessionGuarantees alone = new SessionGuarantees(EnumSet.of(guarantee), registers);
-                Verdict own = alone.check(history);
-                details.put(guarantee.word(), own.word());
-                kinds.add(guarantee.word(), own instanceof Invalid);
+        Finding together = registers.check(history, name(), this::decide);
+        if (required.size() == 1 || !(together.verdict() instanceof Invalid)) {
+            return together;
+        }
+        Map<String, Object> details = new LinkedHashMap<>(together.details());
+        List<String> kinds = new ArrayList<>(AnomalyKinds.in(details));
+        for (SessionGuarantee guarantee : required) {
+            Finding own = new SessionGuarantees(EnumSet.of(guarantee), registers).find(history);
+            details.put(guarantee.word(), own.verdict().word());
+            if (AnomalyKinds.in(own.details()).contains(RegisterAnalysis.OUT_OF_ORDER)) {
+                kinds.remove(RegisterAnalysis.OUT_OF_ORDER);
+                kinds.add(guarantee.word());
             }
         }
-        return kinds.finding(name(), verdict, details);
+        return new AnomalyKinds().addAll(kinds.stream()).finding(name(), together.verdict(), details);
     }
 
     @Override

@@ -277,6 +277,9 @@ public final class BankChecker implements FindingChecker, TellsVacuity {
                         reads.stream().map(BankRead::operation).toList(),
                         wrong.isEmpty() ? details : new LinkedHashMap<>());
         kinds.add("wrong final balances", balances instanceof Invalid);
+        if (!wrong.isEmpty() && balances instanceof Unknown unknown && unknown.kind() == Unknown.Kind.MAY_BE_STALE) {
+            details.put(AnomalyKinds.UNDECIDED, unknown.cause());
+        }
         return wrong.isEmpty() ? balances : verdict(reads, wrong, transfers);
     }
 

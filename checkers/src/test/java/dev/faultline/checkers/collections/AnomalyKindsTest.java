@@ -7,9 +7,15 @@ import dev.faultline.checkers.eventual.LogChecker;
 import dev.faultline.checkers.eventual.StalenessChecker;
 import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.internal.atomic.AtomicCommitChecker;
+import dev.faultline.checkers.internal.atomic.IndexChecker;
+import dev.faultline.checkers.internal.atomic.SagaChecker;
 import dev.faultline.checkers.internal.cache.CacheChecker;
+import dev.faultline.checkers.internal.watch.OneTimeWatchChecker;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.model.CasRegister;
+import dev.faultline.checkers.session.CausalConsistency;
+import dev.faultline.checkers.session.Causality;
+import dev.faultline.checkers.session.SessionGuarantees;
 import dev.faultline.checkers.txn.BankChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
@@ -80,8 +86,40 @@ class AnomalyKindsTest {
                         "unexpected"));
     }
 
+    static Stream<Arguments> onceHidden() {
+        String session = "0 write 1; 0 ok; 0 write 2; 0 ok; 0 read; 0 ok 1; 1 read; 1 ok 9";
+        String sums =
+                "0 send [0 1 4 10]; 0 ok; 0 send [1 2 4 10]; 0 ok; 0 sums; 0 ok [[1 1] [[0 0 1 10] [1 0 1 %d]] nil]; 0 replay; 0 ok [[0 1 2 4 10]]";
+        String observed = "0 observe 1; 0 ok {:key 1 :version %d :revision %<d :notified []}";
+        return Stream.of(
+                row(new WindowChecker(5), sums.formatted(99), "lost", "wrong sum"),
+                row(new WindowChecker(5), sums.formatted(10), "lost"),
+                row(CausalConsistency.of(Causality.CAUSAL), session, "unwritten value", "out of order"),
+                row(SessionGuarantees.all(), session, "unwritten value", "read-your-writes"),
+                row(
+                        new IndexChecker(0),
+                        "0 compare; 0 ok {:index [[1 1]] :table [[2 2]]}",
+                        "surplus entry",
+                        "missing entry"),
+                row(
+                        new OneTimeWatchChecker(),
+                        String.join(";", observed.formatted(2), observed.formatted(1), observed.formatted(3)),
+                        "a session never goes back",
+                        "notification before data"),
+                row(
+                        new SagaChecker(),
+                        "0 saga {:id 7 :keys [1 4] :refuse false}; 0 ok; 0 saga {:id 8 :keys [1 4] :refuse false}; 0 ok; 0 read; 0 ok {:running [] :effects {1 {7 1}}}",
+                        "half done",
+                        "lost"),
+                row(
+                        new BankChecker(2, 10).finalBalances(true),
+                        "0 read; 0 ok {0 10, 1 11}; 0 transfer {:from 0 :to 1 :amount 3}; 0 ok; 0 read; 0 ok {0 10, 1 10}",
+                        "wrong total",
+                        "wrong final balances"));
+    }
+
     @ParameterizedTest(name = "{0}: {1}")
-    @MethodSource({"collections", "others"})
+    @MethodSource({"collections", "others", "onceHidden"})
     void a_checker_names_every_kind_of_anomaly(String name, List<String> kinds, Checker checker, String events) {
         Finding finding = checker.find(Calls.history(events));
 

@@ -1,5 +1,6 @@
 package dev.faultline.harness.objective;
 
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
@@ -63,6 +64,9 @@ public record Objectives(List<Outcome> outcomes) {
         of(VerdictKind.INVALID).forEach(outcome -> missed.put(outcome.objective(), 1));
         if (!missed.isEmpty()) {
             details.put("anomalies", missed);
+            if (count(VerdictKind.UNKNOWN) > 0) {
+                details.put(AnomalyKinds.UNDECIDED, sentences(of(VerdictKind.UNKNOWN)));
+            }
         }
         return new Finding(NAME, verdict(), details);
     }

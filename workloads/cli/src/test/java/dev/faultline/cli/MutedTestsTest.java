@@ -72,6 +72,9 @@ class MutedTestsTest {
         "set: violation, set: duplicated, true",
         "bank: violation, bank: wrong total, true",
         "set-full: stale, set-full: missing, true",
+        "serializable: violation, serializable: lost writes, true",
+        "index: violation, index: missing entry, true",
+        "bank: violation, bank: unknown, false",
         "set: violation, set: lost, false",
         "set: lost, set: duplicated, false",
         "serializable: violation, serializable: G1a, false"
@@ -101,5 +104,23 @@ class MutedTestsTest {
 
         assertThat(tests.get(0).symptom()).contains(symptom);
         assertThat(tests.get(1).known()).containsOnlyKeys(symptom);
+    }
+
+    @Test
+    void a_muted_objective_does_not_hide_one_that_could_not_be_measured() throws IOException {
+        assertThat(printed(
+                        1,
+                        "workload: set, time-limit: 8, faults: [kill], objectives: [p50<1us, majority-availability>1%], known: {'objectives: p50<1us': a}",
+                        "run"))
+                .contains("objectives: unknown");
+    }
+
+    @Test
+    void the_only_kind_of_fault_does_not_mute_a_symptom_that_was_not_traced_to_it() throws IOException {
+        assertThat(printed(
+                        1,
+                        "workload: set, time-limit: 8, faults: [kill], objectives: [p50<1us], known: {'objectives: p50<1us': {reason: a, fault: kill}}",
+                        "run"))
+                .contains("not muted: kill");
     }
 }

@@ -1,11 +1,11 @@
 package dev.faultline.shrink;
 
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.harness.objective.Objectives;
 import dev.faultline.harness.run.internal.load.OverloadRecoveryVerdict;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
-import dev.faultline.harness.store.internal.Symptoms;
 import java.util.List;
 import java.util.Set;
 
@@ -44,7 +44,7 @@ public record Harm(String checker, Set<String> words) {
 
     /** What one checker has found. */
     public static Harm of(Found found) {
-        return new Harm(found.checker(), Symptoms.anomalies(found));
+        return new Harm(found.checker(), AnomalyKinds.counted(found.details()));
     }
 
     /** Whether the other run's first violation is from the same checker and has no other kinds of anomaly. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Relates the operations that a violation affected to the faults of the run. A proved fault <em>touches</em> an operation that ran
- * within a second of it, or in the unbroken series of affected operations that leads up to it. It must also have begun before the
+ * within a second of it, or in the unbroken series of affected operations that leads up to it or begins at it. It must also have begun before the
  * violation was seen.
  *
  * <p>With many faults, most operations are touched by chance. So faults are <em>suspects</em> only if the affected operations lie
@@ -32,6 +32,10 @@ public final class FaultTrace {
     public static final FaultTrace NONE = new FaultTrace(List.of(), List.of(), List.of(), op -> 0);
 
     private static final long NEAR_NANOS = 1_000_000_000L;
+
+    /** A consumer that stops at a fault may be this far behind the acknowledgements. */
+    private static final long BACKLOG_NANOS = 3_000_000_000L;
+
     private static final double CHANCE_MAX = 0.15;
     private static final double TOUCHED_MIN = 0.75;
     private static final int SAMPLE_MAX = 4_000;
@@ -103,7 +107,8 @@ public final class FaultTrace {
     }
 
     private boolean touches(Fault fault, PictureOperation op) {
-        return fault.from() <= seenAt.applyAsLong(op) && (isNear(fault, op) || leadsUpTo(fault, op));
+        return fault.from() <= seenAt.applyAsLong(op)
+                && (isNear(fault, op) || leadsUpTo(fault, op) || followsFrom(fault, op));
     }
 
     private static boolean isNear(Fault fault, PictureOperation op) {
@@ -120,11 +125,18 @@ public final class FaultTrace {
         return next < 0 && (-next - 1 == times.length || times[-next - 1] >= fault.from());
     }
 
+    /** Whether nothing on this node survived from the fault on, as when a consumer never resumes its work. */
+    private boolean followsFrom(Fault fault, PictureOperation op) {
+        long[] times = survivors.getOrDefault(op.node(), new long[0]);
+        long last = times.length == 0 ? Long.MAX_VALUE : times[times.length - 1];
+        return op.to() > last && last >= fault.from() - BACKLOG_NANOS && last <= fault.effectFrom() + NEAR_NANOS;
+    }
+
     private static long fromStart(Fault fault, PictureOperation op) {
         return Math.max(0, Math.max(fault.from() - op.to(), op.from() - fault.effectFrom()));
     }
 
-    /** The lowest probability among the ways of being close: during a fault, on its target, leading up to it, and near its start. */
+    /** The lowest probability among the ways of being close: during a fault, on its target, in a series with it, and near its start. */
     private double chance() {
         long[] distances = affected.stream()
                 .mapToLong(op -> faults.stream()
@@ -140,6 +152,7 @@ public final class FaultTrace {
                                 && (fault.targets().contains(op.node())
                                         || fault.cutOff().contains(op.node())),
                         this::leadsUpTo,
+                        this::followsFrom,
                         (fault, op) -> reach <= NEAR_NANOS && fromStart(fault, op) <= reach)
                 .mapToDouble(this::chance)
                 .min()

@@ -5,6 +5,7 @@ import dev.faultline.checkers.history.MalformedOperation;
 import dev.faultline.checkers.history.Moment;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.internal.OperationValueParser;
 import dev.faultline.checkers.verdict.Cited;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,10 +63,16 @@ public record IndexChecker(long settleSeconds) implements FindingChecker {
             Map<String, Object> details = new LinkedHashMap<>();
             details.put("comparisons", answered.size());
             details.put("comparisons that differ", wrong.size());
-            Verdict verdict = settleSeconds == 0
-                    ? always(answered, wrong, changes)
-                    : eventually(FinalReads.of(changes, comparisons), changes);
-            return new Finding(name(), verdict, details);
+            FinalReads finals = FinalReads.of(changes, comparisons);
+            Verdict verdict = settleSeconds == 0 ? always(answered, wrong, changes) : eventually(finals, changes);
+            Stream<Operation> binding = settleSeconds == 0
+                    ? wrong.stream()
+                    : finals.lastOfEachNode().stream()
+                            .filter(read -> finals.quietNanos(read) >= TimeUnit.SECONDS.toNanos(settleSeconds));
+            return new AnomalyKinds()
+                    .addAll(binding.flatMap(read -> surplus(read).values().stream())
+                            .map(count -> count > 0 ? "surplus entry" : "missing entry"))
+                    .finding(name(), verdict, details);
         });
     }
 

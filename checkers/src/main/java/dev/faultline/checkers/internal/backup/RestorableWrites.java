@@ -70,7 +70,7 @@ final class RestorableWrites {
     /** The result for a consistent state with this cut. */
     RestoreResult cutAt(int cut) {
         if (cut >= required()) {
-            return new RestoreResult(Verdict.valid(), shortfall(cut));
+            return new RestoreResult(Verdict.valid(), shortfall(cut), List.of());
         }
         Operation missing = acknowledged.get(cut);
         Witness witness = Witness.of(
@@ -85,7 +85,7 @@ final class RestorableWrites {
                         beforeBackup,
                         seconds(backup.began()))),
                 Cited.lost(missing, "is the first write that the backup lacks"));
-        return new RestoreResult(Verdict.invalid(witness), shortfall(cut));
+        return new RestoreResult(Verdict.invalid(witness), shortfall(cut), List.of("incomplete"));
     }
 
     /** The result for a state without any write. A lag does not excuse it. */
@@ -98,7 +98,7 @@ final class RestorableWrites {
                         beforeBackup,
                         beforeBackup == 1 ? "write was" : "writes were"),
                 Cited.lost(acknowledged.get(0), "is the first write that the backup lacks"));
-        return new RestoreResult(Verdict.invalid(witness), shortfall(0));
+        return new RestoreResult(Verdict.invalid(witness), shortfall(0), List.of("empty"));
     }
 
     private RestoreResult.Shortfall shortfall(int cut) {

@@ -114,6 +114,6 @@ final class RestoredBankCheck extends RestoreChecker {
     }
 
     private static RestoreResult inconsistent(String why, List<String> lines) {
-        return RestoreResult.invalid("the backup is inconsistent: " + why, lines);
+        return RestoreResult.invalid("inconsistent", "the backup is inconsistent: " + why, lines);
     }
 }

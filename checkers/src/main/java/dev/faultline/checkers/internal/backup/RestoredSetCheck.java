@@ -41,26 +41,33 @@ final class RestoredSetCheck extends RestoreChecker {
         Map<@Nullable Object, Operation> adds = byElement(writes);
         List<Operation> held = new ArrayList<>();
         Set<@Nullable Object> present = new HashSet<>();
+        List<RestoreResult> results = new ArrayList<>();
         for (Object element : elements) {
             Operation add = adds.get(element);
             if (add == null) {
-                return RestoreResult.invalid(
-                        "the restored set holds " + Edn.print(element) + ", which no client added", List.of());
+                results.add(holds("unexpected", element, ", which no client added"));
+            } else if (add.outcome() == Outcome.FAIL) {
+                results.add(holds(
+                        "unexpected",
+                        element,
+                        ", although its add failed",
+                        Cited.culprit(add, "failed, but is in the backup")));
+            } else if (!present.add(element) && !duplicatesAllowed) {
+                results.add(holds(
+                        "duplicated", element, " more than once", Cited.culprit(add, "was restored more than once")));
+            } else {
+                held.add(add);
             }
-            if (add.outcome() == Outcome.FAIL) {
-                return RestoreResult.invalid(
-                        "the restored set holds " + Edn.print(element) + ", although its add failed",
-                        List.of(),
-                        Cited.culprit(add, "failed, but is in the backup"));
-            }
-            if (!present.add(element) && !duplicatesAllowed) {
-                return RestoreResult.invalid(
-                        "the restored set holds " + Edn.print(element) + " more than once",
-                        List.of(),
-                        Cited.culprit(add, "was restored more than once"));
-            }
-            held.add(add);
         }
+        results.add(held.isEmpty() ? writes.nothing("the set has no added element") : cut(writes, held, present));
+        return results.stream().reduce(RestoreResult::and).orElseThrow();
+    }
+
+    private static RestoreResult holds(String kind, @Nullable Object element, String flaw, Cited... cited) {
+        return RestoreResult.invalid(kind, "the restored set holds " + Edn.print(element) + flaw, List.of(), cited);
+    }
+
+    private static RestoreResult cut(RestorableWrites writes, List<Operation> held, Set<@Nullable Object> present) {
         List<Operation> acknowledged = writes.acknowledged();
         int cut = 0;
         while (cut < acknowledged.size()
@@ -92,6 +99,7 @@ final class RestoredSetCheck extends RestoreChecker {
     private static RestoreResult gap(List<Operation> missing, Operation latest) {
         Operation first = missing.get(0);
         return RestoreResult.invalid(
+                "inconsistent",
                 "the backup is inconsistent: the restored set holds " + Edn.print(latest.argument()) + " but not "
                         + Edn.print(first.argument()) + ", which was acknowledged "
                         + RestorableWrites.seconds(latest.invokedAt() - first.completedAt())

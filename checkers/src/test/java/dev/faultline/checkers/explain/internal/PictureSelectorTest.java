@@ -264,4 +264,17 @@ class PictureSelectorTest {
         assertThat(titles(picture))
                 .startsWith("Write 1: older, but still stored", "Write 2: did not reach every replica");
     }
+
+    @Test
+    void an_entry_that_passes_requests_on_is_not_named_as_the_actor() {
+        loseWrites(2);
+        Witness witness = ((Invalid) new SetChecker().check(History.of(events))).witness();
+        ViolationContext tiered =
+                new ViolationContext(scene().operations(), nodes, faults, true, true, FaultTrace.NONE);
+
+        assertThat(titles(PictureSelector.of(tiered, WitnessToEvidence.of(witness), "", List.of())
+                        .get(0)))
+                .contains("2 writes were acknowledged")
+                .noneMatch(title -> title.contains("n1"));
+    }
 }

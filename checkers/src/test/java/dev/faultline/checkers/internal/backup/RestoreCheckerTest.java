@@ -203,4 +203,13 @@ class RestoreCheckerTest {
         events.sort(Comparator.comparingLong(Event::time));
         return History.of(events);
     }
+
+    @Test
+    void a_stray_element_does_not_hide_a_gap() {
+        History adds = inTurn("add", List.of(0L, 1L, 2L));
+
+        assertThat(SET.check(adds, new BackupWindow(2 * SECOND, 3 * SECOND, false), List.of(7L, 0L, 2L))
+                        .kinds())
+                .containsExactly("unexpected", "inconsistent");
+    }
 }

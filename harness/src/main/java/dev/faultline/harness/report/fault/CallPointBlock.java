@@ -10,6 +10,7 @@ import dev.faultline.harness.store.internal.CallPointsRecord.Outcome;
 import dev.faultline.harness.store.internal.CallPointsRecord.Step;
 import dev.faultline.harness.store.internal.CallPointsRecord.Suspect;
 import dev.faultline.harness.store.internal.CallPointsRecord.Trial;
+import dev.faultline.harness.store.internal.Diagnosis;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -53,6 +54,24 @@ public record CallPointBlock(ReportInput run) {
                                 .noneMatch(other -> other.from().equals(step.from())
                                         && other.text().equals(step.text())));
         html.close().close();
+    }
+
+    /** The two diagrams of {@link #drawFinding} as clues of the diagnosis. */
+    public Stream<Diagnosis.Item> asText() {
+        return search().stream()
+                .flatMap(search -> search.guilty().stream()
+                        .flatMap(guilty -> Stream.of(
+                                new Diagnosis.Item("The calls with the fault", lines(guilty.steps())),
+                                new Diagnosis.Item(
+                                        "The calls of a healthy " + guilty.function(),
+                                        lines(search.healthy().getOrDefault(guilty.function(), List.of()))))));
+    }
+
+    private static String lines(List<Step> steps) {
+        return steps.stream()
+                .map(step -> step.from() + " -> " + step.to() + ": " + step.text()
+                        + (step.effect().isEmpty() ? "" : " [" + step.effect() + "]"))
+                .collect(Collectors.joining("\n"));
     }
 
     /** Draws nothing for a run that was no search. */

@@ -6,6 +6,7 @@ import dev.faultline.checkers.explain.internal.PictureTextFormat;
 import dev.faultline.checkers.explain.internal.TimelineMark.Look;
 import dev.faultline.checkers.history.Moment;
 import dev.faultline.harness.internal.LogLineClassifier.Level;
+import dev.faultline.harness.report.fault.CallPointBlock;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.CitedRequest;
 import dev.faultline.harness.report.stored.LogLine;
@@ -14,6 +15,7 @@ import dev.faultline.harness.report.violation.ViolationView;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord.Reason;
+import dev.faultline.harness.store.internal.CallPointsRecord;
 import dev.faultline.harness.store.internal.Diagnosis;
 import dev.faultline.harness.store.internal.Diagnosis.Item;
 import dev.faultline.harness.store.internal.ReplyLog;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
 public record DiagnosisBuilder(ReportInput run, ViolationView why) {
     private static final int ITEMS_MAX = 20;
     private static final int LOG_LINES_MAX = 10;
-    private static final int CHARS_MAX = 1_500;
+    private static final int CHARS_MAX = 4_000;
     private static final long MOMENT_NANOS = 2_000_000_000L;
 
     String headline() {
@@ -53,7 +55,7 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
                             .limit(ITEMS_MAX)
                             .map(cause -> item(cause.sentence(), ""))
                             .toList(),
-                    List.of(),
+                    run.valid() ? List.of() : notableLogs().toList(),
                     null,
                     Map.of(),
                     null,
@@ -65,8 +67,10 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
                         why.clues().stream()
                                 .filter(line -> !line.head().equals(Diagnosis.NEXT))
                                 .map(line -> item(line.head(), line.text())),
+                        new CallPointBlock(run).asText().map(clue -> item(clue.title(), clue.detail())),
                         why.pictures().stream().skip(1).map(other -> item("Also", other.headline())),
-                        first.output().stream().limit(ITEMS_MAX).map(line -> item(line.head(), line.text())))
+                        first.output().stream().limit(ITEMS_MAX).map(line -> item(line.head(), line.text())),
+                        typical(first).isEmpty() ? notableLogs() : Stream.<Item>empty())
                 .flatMap(items -> items)
                 .toList();
         Map<String, Long> touched = new LinkedHashMap<>();
@@ -98,26 +102,19 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
                         .orElse(null));
     }
 
-    /** Only the first symptom is traced to its operations. A kind of fault explains another one if the run had no other kind. */
+    /** Only the first symptom is traced to its operations, so no kind of fault is known to explain another. */
     private Map<String, List<String>> faultKinds() {
+        int affected = why.trace().affected().size();
+
         Map<String, Set<String>> names = run.faults().faults().stream()
                 .collect(Collectors.groupingBy(
                         Window::kind, TreeMap::new, Collectors.mapping(Window::name, Collectors.toSet())));
-        int affected = why.trace().affected().size();
+        names.values()
+                .removeIf(ofKind ->
+                        affected == 0 || why.trace().touchedBy(fault -> ofKind.contains(fault.name())) < affected);
         Map<String, List<String>> kinds = new HashMap<>();
         for (String symptom : Symptoms.orCauses(run.verdict())) {
-            boolean traced = kinds.isEmpty() && affected > 0;
-            kinds.put(
-                    symptom,
-                    names.entrySet().stream()
-                            .filter(kind -> traced
-                                    ? why.trace()
-                                                    .touchedBy(fault ->
-                                                            kind.getValue().contains(fault.name()))
-                                            == affected
-                                    : names.size() == 1)
-                            .map(Map.Entry::getKey)
-                            .toList());
+            kinds.put(symptom, kinds.isEmpty() ? List.copyOf(names.keySet()) : List.of());
         }
         return kinds;
     }
@@ -158,26 +155,45 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
                         Stream.of((sent.id() + " " + sent.traceparent()).split("\\W"))
                                 .filter(word -> word.length() >= 12))
                 .collect(Collectors.toSet());
-        List<LogLine> lines = run.excerpt().lines().stream()
-                .filter(line -> !line.fromHarness())
-                .toList();
-        Stream<LogLine> naming = lines.stream()
-                .filter(line -> (line.at() == LogLine.NO_TIME || line.at() >= op.from() - MOMENT_NANOS)
-                        && Stream.of(line.text().split("\\W")).anyMatch(names::contains));
-        Set<String> kinds = new HashSet<>();
-        Stream<LogLine> notable = lines.stream()
-                .filter(line -> line.at() >= op.from()
-                        && line.at() <= op.to() + MOMENT_NANOS
-                        && (line.is(LogLine.Mark.NEW) || line.level() != Level.INFO)
-                        && kinds.add(line.source() + Symptoms.folded(line.text())));
+        Stream<LogLine> naming = logs().filter(
+                        line -> (line.at() == LogLine.NO_TIME || line.at() >= op.from() - MOMENT_NANOS)
+                                && Stream.of(line.text().split("\\W")).anyMatch(names::contains));
+        Stream<LogLine> notable = notable(op.from(), op.to() + MOMENT_NANOS);
         List<String> logs = Stream.concat(naming.limit(LOG_LINES_MAX), notable.limit(LOG_LINES_MAX))
                 .distinct()
                 .sorted(Comparator.comparingLong(LogLine::at))
-                .map(line -> plain((line.at() < 0 ? "" : new Moment(line.at()) + " ") + run.name(line.source(), 40)
-                        + ": " + line.text()))
+                .map(line -> logged(line).text())
                 .toList();
         return new Diagnosis.Incident(
                 op.id(), request, logs, why.trace().affected().size() - 1);
+    }
+
+    /** Without an incident, the logs since the first fault are the best lead. A call-point search has too many faults for that. */
+    private Stream<Item> notableLogs() {
+        long from = run.faults().faults().stream()
+                .mapToLong(Window::injectStart)
+                .min()
+                .orElse(0);
+        return CallPointsRecord.isIn(new RunFolder(Path.of(run.path())))
+                ? Stream.empty()
+                : notable(from, run.end()).limit(ITEMS_MAX).map(this::logged);
+    }
+
+    /** Each node's first line of each kind that is new, a warning or an error. */
+    private Stream<LogLine> notable(long from, long to) {
+        Set<String> kinds = new HashSet<>();
+        return logs().filter(line -> line.at() >= from
+                && line.at() <= to
+                && (line.is(LogLine.Mark.NEW) || line.level() != Level.INFO)
+                && kinds.add(line.source() + Symptoms.folded(line.text())));
+    }
+
+    private Stream<LogLine> logs() {
+        return run.excerpt().lines().stream().filter(line -> !line.fromHarness());
+    }
+
+    private Item logged(LogLine line) {
+        return item((line.at() < 0 ? "" : new Moment(line.at()) + " ") + run.name(line.source(), 40), line.text());
     }
 
     private static Item item(String title, String detail) {

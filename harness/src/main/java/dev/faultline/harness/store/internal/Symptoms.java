@@ -8,10 +8,7 @@ import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +24,12 @@ public final class Symptoms {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\xa0\\xad]");
     private static final Pattern NUMBERS = Pattern.compile("#([-.,:TZ ]{1,2}#)+");
 
-    /** The details of a finding that count anomalies. Its other numbers are only statistics. */
-    private static final Set<String> COUNTS =
-            Set.of("lost", "duplicated", "unexpected", "stale", "never done", "done more than once");
-
     /** The symptoms that release 0.6 called {@code CHECKER: violation}. */
     private static final Pattern ONCE_UNNAMED = Pattern.compile(
-            "set: (missing|duplicated|stale)|total-queue: reordered|tasks: unexpected|windows: (?!lost).*"
+            "set: (missing|duplicated|stale)|total-queue: reordered|tasks: unexpected|windows: (?!lost|unknown).*"
                     + "|(access|atomic-commit|bank|coherence|convergence|counter-bounds|files|log|mutual-exclusion|saga|session-guarantees"
-                    + "|staleness|succession|views|watch-once): .*");
+                    + "|backup|index|monotonic|staleness|succession|views|watch-once): (?!unknown).*"
+                    + "|[\\w-]+: (lost writes|out of order|unwritten value|wrong refusal)");
 
     private Symptoms() {}
 
@@ -72,14 +66,11 @@ public final class Symptoms {
     }
 
     private static Stream<String> of(Found found) {
-        Stream<String> words = found.details().get(LogPatterns.MESSAGES) instanceof List<?> messages
-                ? messages.stream().map(message -> folded(String.valueOf(message)))
-                : found.details().get(AnomalyKinds.DETAIL) instanceof List<?> kinds
-                        ? kinds.stream().map(String::valueOf)
-                        : anomalies(found).stream();
-        List<String> named = words.map(word -> found.checker() + ": " + word).toList();
-        // The checker's bare name, if passed to --known, would match all its other symptoms too.
-        return named.isEmpty() ? Stream.of(found.checker() + ": violation") : named.stream();
+        Stream<String> words =
+                found.details().get(LogPatterns.MESSAGES) instanceof List<?> messages && !messages.isEmpty()
+                        ? messages.stream().map(message -> folded(String.valueOf(message)))
+                        : AnomalyKinds.in(found.details()).stream();
+        return words.map(word -> found.checker() + ": " + word);
     }
 
     /** The symptom of a run in which a node has logged this fatal line. */
@@ -133,24 +124,12 @@ public final class Symptoms {
     /** One for each kind of doubt and each undecided checker of an INVALID run. */
     public static List<String> ofDoubts(VerdictRecord verdict) {
         return verdict.findings().stream()
-                .filter(found -> found.kind() == VerdictKind.UNKNOWN)
+                .filter(found ->
+                        found.kind() == VerdictKind.UNKNOWN || found.details().containsKey(AnomalyKinds.UNDECIDED))
                 .flatMap(found -> found.details().get(DOUBTS) instanceof List<?> causes
                         ? causes.stream().map(String::valueOf)
                         : Stream.of(found.checker() + ": unknown"))
                 .toList();
-    }
-
-    /** The anomalies that one checker has counted, in alphabetical order. These are the same in the runs of every release. */
-    public static Set<String> anomalies(Found found) {
-        Set<String> words = new TreeSet<>();
-        found.details().forEach((name, value) -> {
-            if (name.equals("anomalies") && value instanceof Map<?, ?> anomalies) {
-                anomalies.keySet().forEach(anomaly -> words.add(String.valueOf(anomaly)));
-            } else if (COUNTS.contains(name) && value instanceof Number count && count.longValue() > 0) {
-                words.add(name);
-            }
-        });
-        return words;
     }
 
     /** Turns a message into a symptom, by shortening it and replacing its numbers and IDs. */

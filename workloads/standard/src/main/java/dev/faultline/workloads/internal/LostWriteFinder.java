@@ -4,10 +4,13 @@ import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.internal.ChainedChecker;
+import dev.faultline.checkers.txn.Isolation;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
@@ -70,7 +73,18 @@ public record LostWriteFinder(
         return new ChainedChecker(checker, check(options), history -> Optional.empty());
     }
 
-    /** Returns a function that revises a VALID finding if writes were lost. */
+    /** A level that forbids stale reads reports each lost write as a cycle, so it would otherwise have two symptoms. */
+    public ChainedChecker after(Checker checker, Isolation level, Options options) {
+        boolean seesLosses = level.implies(Isolation.STRONG_SNAPSHOT_ISOLATION);
+        return new ChainedChecker(
+                checker,
+                (history, found) -> seesLosses && found.verdict() instanceof Invalid
+                        ? found
+                        : check(options).apply(history, found),
+                history -> Optional.empty());
+    }
+
+    /** Returns a function that revises a finding if writes were lost. */
     public BiFunction<History, Finding, Finding> check(Options options) {
         return (history, found) -> judge(history, found, losses(history), options);
     }
@@ -166,7 +180,7 @@ public record LostWriteFinder(
         return !event.process().isClient() && event.function().equals("recover");
     }
 
-    /** Revises a VALID finding for these losses, as the option {@code final-reads} requires. */
+    /** Revises a finding for these losses, as the option {@code final-reads} requires. */
     public static Finding judge(History history, Finding found, List<Loss> losses, Options options) {
         if (losses.isEmpty()) {
             return found;
@@ -203,6 +217,6 @@ public record LostWriteFinder(
     }
 
     private static Finding with(Finding found, Verdict verdict) {
-        return new Finding(found.checker(), verdict, found.details());
+        return AnomalyKinds.one("lost writes", found.checker(), verdict, found.details());
     }
 }

@@ -1,11 +1,15 @@
 package dev.faultline.workloads.register;
 
+import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
 import java.util.ArrayList;
@@ -68,7 +72,7 @@ final class RefusedCasCheck {
 
     private RefusedCasCheck() {}
 
-    /** Adds the result of this check to the valid finding of the linearizability check. */
+    /** Adds the result of this check to the finding of the linearizability check. */
     static Finding check(History history, Finding found) {
         Map<@Nullable Object, RefusedCasCheck> byKey = new LinkedHashMap<>();
         for (Operation call : history.operations()) {
@@ -77,12 +81,19 @@ final class RefusedCasCheck {
                         .add(call);
             }
         }
+        if (found.verdict() instanceof Invalid && found.details().get("verdicts") instanceof Map<?, ?> verdicts) {
+            // A stale read does not show what its register held.
+            byKey.keySet().removeIf(key -> "invalid".equals(verdicts.get(Edn.print(key))));
+        }
         Collection<RefusedCasCheck> keys = byKey.values();
         Optional<Witness> wrong = keys.stream()
                 .flatMap(key -> key.refused.stream().flatMap(cas -> key.violation(cas).stream()))
                 .findFirst();
         if (wrong.isPresent()) {
-            return new Finding(found.checker(), Verdict.invalid(wrong.get()), found.details());
+            return AnomalyKinds.one("wrong refusal", found.checker(), Verdict.invalid(wrong.get()), found.details());
+        }
+        if (!(found.verdict() instanceof Valid)) {
+            return found;
         }
         int conflicts = finalConflicts(history);
         if (conflicts >= CONFLICTS_MAX) {

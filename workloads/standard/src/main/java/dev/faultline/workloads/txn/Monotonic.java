@@ -6,6 +6,7 @@ import static dev.faultline.harness.generator.Generators.repeat;
 
 import dev.faultline.checkers.collections.MonotonicChecker;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.internal.ChainedChecker;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Cited;
@@ -144,16 +145,19 @@ public final class Monotonic extends RowWorkload implements ExpectsFinalState, C
         long sent = history.judged().stream()
                 .filter(call -> call.function().equals(INCREMENT))
                 .count();
-        if (growth > sent) {
-            return new Finding(
-                    found.checker(),
-                    Verdict.invalid(Witness.of(
-                            "the number grew by " + growth + ", but at most " + sent
-                                    + " increments can have taken effect",
-                            Cited.context(reads.get(0), "read the lowest value"),
-                            Cited.culprit(highest, "read the highest value"))),
-                    found.details());
+        Finding ofLosses = losses(history, found, options);
+        if (growth <= sent) {
+            return ofLosses;
         }
+        Witness witness = Witness.of(
+                "the number grew by " + growth + ", but at most " + sent + " increments can have taken effect",
+                Cited.context(reads.get(0), "read the lowest value"),
+                Cited.culprit(highest, "read the highest value"));
+        return AnomalyKinds.merge(
+                AnomalyKinds.one("too high", found.checker(), Verdict.invalid(witness), found.details()), ofLosses);
+    }
+
+    private static Finding losses(History history, Finding found, Options options) {
         var acknowledged = history.ok(INCREMENT);
         var last = LostWriteFinder.finalReads(history, acknowledged).stream()
                 .filter(read -> read.result() instanceof Long)

@@ -166,7 +166,7 @@ public final class Ranges extends RowWorkload implements ExpectsFinalState, Carr
 
     @Override
     public Checker checker(Options options) {
-        return LOST.after(new RangeChecker(StepTransactions.level(options)), options);
+        return LOST.after(new RangeChecker(StepTransactions.level(options)), StepTransactions.level(options), options);
     }
 
     /** What a transaction's queries by key returned for those of the keys that lie in their ranges. */

@@ -250,7 +250,7 @@ public abstract class StepTransactions implements Workload<Transactions>, Expect
     public final Checker checker(Options options) {
         // Transactions that only ever see their own writes satisfy the weaker levels.
         return ChainedChecker.needing(
-                lostWrites().after(checker(level(options)), options),
+                lostWrites().after(checker(level(options)), level(options), options),
                 call -> TransactionGenerator.seesOthers(call.result()),
                 "no read returned what another transaction wrote");
     }

@@ -2,6 +2,7 @@ package dev.faultline.harness.run.internal.backup;
 
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.internal.backup.BackupWindow;
 import dev.faultline.checkers.internal.backup.RestoreChecker;
 import dev.faultline.checkers.internal.backup.RestoreResult;
@@ -39,9 +40,10 @@ public record BackupVerdict(Finding finding, @Nullable BackupFigures figures) {
     public static BackupVerdict of(
             BackupRecord drill, Workload<?> workload, Options options, History history, Verdict ofWorkload) {
         RestoreResult restored = check(drill, workload, options, history, ofWorkload);
+        AnomalyKinds kinds = new AnomalyKinds().addAll(restored.kinds().stream());
         Taken taken = drill.taken();
         if (taken == null) {
-            return new BackupVerdict(new Finding(NAME, restored.verdict(), Map.of()), null);
+            return new BackupVerdict(kinds.finding(NAME, restored.verdict(), Map.of()), null);
         }
         RestoreResult.Shortfall behind = restored.shortfall();
         Loss loss = behind == null ? null : new Loss(behind.kept(), behind.acknowledged(), behind.lag(), behind.rpo());
@@ -53,7 +55,7 @@ public record BackupVerdict(Finding finding, @Nullable BackupFigures figures) {
             details.put(Finding.REMARK, remark(taken, loss, time));
         }
         return new BackupVerdict(
-                new Finding(NAME, restored.verdict(), details),
+                kinds.finding(NAME, restored.verdict(), details),
                 new BackupFigures(
                         taken.source(), taken.current(), taken.began(), taken.ended(), drill.emptyOn(), time, loss));
     }
@@ -64,8 +66,7 @@ public record BackupVerdict(Finding finding, @Nullable BackupFigures figures) {
             return RestoreResult.unknown(drill.unfinished());
         }
         if (drill.rejected() != null) {
-            return new RestoreResult(
-                    Verdict.invalid(Witness.of("the backup cannot be restored: " + drill.rejected())), null);
+            return RestoreResult.invalid("rejected", "the backup cannot be restored: " + drill.rejected(), List.of());
         }
         Taken taken = drill.taken();
         if (taken == null || drill.emptyOn().isEmpty() || drill.restored().isEmpty()) {
@@ -99,7 +100,10 @@ public record BackupVerdict(Finding finding, @Nullable BackupFigures figures) {
                 return new RestoreResult(
                         Verdict.invalid(Witness.of(
                                 summary, List.of(differ), witness.cited().toArray(Cited[]::new))),
-                        null);
+                        null,
+                        results.stream()
+                                .flatMap(result -> result.kinds().stream())
+                                .toList());
             }
         }
         return RestoreResult.unknown(differ);

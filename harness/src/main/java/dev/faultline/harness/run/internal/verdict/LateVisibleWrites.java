@@ -2,6 +2,7 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
@@ -149,12 +150,7 @@ final class LateVisibleWrites {
         if (!isStillArriving() || found.verdict() instanceof Valid) {
             return found;
         }
-        if (found.verdict() instanceof Invalid) {
-            Finding other = checker.find(withMissingWritesOpen());
-            if (other.verdict() instanceof Invalid) {
-                return other;
-            }
-        }
+
         String cause = String.format(
                 Locale.ROOT,
                 "acknowledged writes were still arriving when the final reads ended: %,d were missing %.1f s after the recovery, and %,d after %.1f s",
@@ -162,10 +158,12 @@ final class LateVisibleWrites {
                 earlier().seconds,
                 last().missing.size(),
                 last().seconds);
-        return new Finding(
+        Finding late = new Finding(
                 found.checker(),
                 Unknown.Kind.MAY_BE_STALE.because(cause),
                 Map.of("missing", last().missing.size()));
+        Finding other = found.verdict() instanceof Invalid ? checker.find(withMissingWritesOpen()) : late;
+        return other.verdict() instanceof Invalid ? AnomalyKinds.merge(other, late) : late;
     }
 
     /** The same history, in which the missing writes have an unknown outcome. */

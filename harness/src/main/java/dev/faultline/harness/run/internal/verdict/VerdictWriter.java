@@ -2,13 +2,10 @@ package dev.faultline.harness.run.internal.verdict;
 
 import dev.faultline.checkers.explain.internal.WitnessToEvidence;
 import dev.faultline.checkers.history.History;
-import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
 import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Judgement;
-import dev.faultline.checkers.verdict.Losses;
-import dev.faultline.checkers.verdict.TellsLosses;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.internal.DamagedFileException;
@@ -117,7 +114,7 @@ public final class VerdictWriter {
             EvidenceFileWriter.write(
                     run.folder(),
                     unlessFailing(() -> WitnessToEvidence.of(invalid.witness(), checker, history), List.of()));
-            return records.told(invalid.witness(), lost(run));
+            return records.told(invalid.witness());
         }
         History narrowed = CounterexampleRefiner.toProvedCuts(
                 history, faults, run.workload().reads());
@@ -127,12 +124,6 @@ public final class VerdictWriter {
                         clearer, narrowed, witness, run.behavior().explainsInDetail())
                 : records.notLinearizable(
                         witness, history, witness, run.behavior().explainsInDetail());
-    }
-
-    private static List<Operation> lost(StoredRun run) {
-        return run.workload().checker(run.options()) instanceof TellsLosses checker
-                ? checker.losses(run.window().history()).map(Losses::lost).orElse(List.of())
-                : List.of();
     }
 
     /** A failure to explain or to measure must not hide the verdict. */

@@ -4,6 +4,7 @@ import dev.faultline.checkers.catalog.PreparedCheck;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Origin;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.linear.LinearizabilityWitness;
 import dev.faultline.checkers.sanity.Stats;
 import dev.faultline.checkers.verdict.Finding;
@@ -137,6 +138,7 @@ public record CheckedFile(
         } else if (witness != null) {
             lines.addAll(witness.story());
         }
+        AnomalyKinds.further(finding).forEach(sentence -> lines.add("also, " + cut(sentence)));
         if (finding.details().get(Finding.REMARK) instanceof String remark) {
             lines.add(cut(remark));
         }

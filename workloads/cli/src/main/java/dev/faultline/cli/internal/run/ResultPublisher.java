@@ -72,7 +72,7 @@ record ResultPublisher(
         for (String symptom : symptoms) {
             String reason = muted.get(symptom);
             String limit = known.faults().containsKey(symptom)
-                    ? " (not muted: " + known.faults().get(symptom) + " does not explain all of it)"
+                    ? " (not muted: " + known.faults().get(symptom) + " is not shown to explain all of it)"
                     : "";
             details.add(SYMPTOM + Symptoms.quoted(symptom) + (reason == null ? limit : " (muted: " + reason + ")"));
         }

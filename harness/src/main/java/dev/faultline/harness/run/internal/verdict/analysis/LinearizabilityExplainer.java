@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +118,6 @@ final class LinearizabilityExplainer {
             lines.add("no order of the operations allows it: " + witness.deadEnd());
         } else {
             lines.add("but " + completed(newer) + " at " + seconds(newer.completedAt()) + " s" + NOT_RESTORED);
-            faultAfter(newer, badOp, faults).ifPresent(lines::add);
         }
         faults.faults().stream()
                 .filter(window -> inForce(window, badOp))
@@ -128,25 +126,6 @@ final class LinearizabilityExplainer {
             lines.add(more == 1 ? "1 more key is not linearizable" : more + " more keys are not linearizable");
         }
         return lines;
-    }
-
-    /**
-     * The fault that came between a write and the operation that missed it. Of several, the times point to the first only
-     * if it followed the write closely.
-     */
-    private static Optional<String> faultAfter(Operation write, Operation badOp, FaultsRecord faults) {
-        List<Window> between = faults.faults().stream()
-                .filter(window ->
-                        LossFaultCorrelator.onset(window) >= write.completedAt() && window.began() <= badOp.invokedAt())
-                .sorted(Comparator.comparingLong(LossFaultCorrelator::onset))
-                .toList();
-        if (between.isEmpty() || write.function().equals("read")) {
-            return Optional.empty();
-        }
-        long lead = LossFaultCorrelator.onset(between.get(0)) - write.completedAt();
-        return between.size() > 1 && lead > LossFaultCorrelator.GAP_NANOS_MAX
-                ? Optional.empty()
-                : Optional.of("that write was acknowledged " + LossFaultCorrelator.before(between.get(0), lead));
     }
 
     static boolean inForce(Window window, Operation operation) {

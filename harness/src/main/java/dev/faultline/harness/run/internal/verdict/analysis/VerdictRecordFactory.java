@@ -139,15 +139,15 @@ public final class VerdictRecordFactory {
                 .skip(1)
                 .map(VerdictRecordFactory::reason);
         Stream<String> anomalies = judgement.findings().stream()
-                .flatMap(finding -> finding.details().get(AnomalyKinds.FURTHER) instanceof List<?> sentences
-                        ? sentences.stream()
-                        : Stream.empty())
+                .flatMap(finding -> Stream.concat(
+                        AnomalyKinds.further(finding).stream(),
+                        Stream.ofNullable(finding.details().get(AnomalyKinds.UNDECIDED))))
                 .map(sentence -> TerminalSanitizer.line(String.valueOf(sentence)));
         return Stream.concat(Stream.concat(anomalies, reasons), earlier.describe());
     }
 
-    /** Builds a record from the operations that this witness cites and all those that the checker found to be lost. */
-    public VerdictRecord told(Witness witness, List<Operation> losses) {
+    /** Builds a record from the operations that this witness cites. */
+    public VerdictRecord told(Witness witness) {
         List<Cited> cited = witness.cited().stream()
                 .limit(CITED_MAX)
                 .map(c -> new Cited(
@@ -158,8 +158,8 @@ public final class VerdictRecordFactory {
                 .findFirst()
                 .orElse(cited.get(0))
                 .invocation();
-        FaultContextExplainer story = new FaultContextExplainer(witness, losses, faults, history);
-        String sentence = story.sentence();
+        FaultContextExplainer story = new FaultContextExplainer(witness, faults);
+        String sentence = FaultContextExplainer.sentence(witness);
         return new VerdictRecord(
                 VerdictKind.INVALID.word(),
                 sentence,
