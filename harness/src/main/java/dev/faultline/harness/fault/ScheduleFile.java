@@ -6,6 +6,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.Located;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.SystemUnderTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,6 +138,11 @@ public final class ScheduleFile {
      */
     public static List<Scheduled> read(
             Path file, List<FaultKind> kinds, List<String> nodes, SystemUnderTest system, Duration timeLimit) {
+        if (file.endsWith("schedule.json") && Files.exists(file.resolveSibling("call-points.json"))) {
+            throw new IllegalArgumentException(
+                    file
+                            + ": a schedule has only times, so it cannot repeat traps at calls; use --trap, or that run's replay.sh");
+        }
         Fields top = new Fields(file, "", Located.read(file), nodes, system.topology(nodes));
         long version = top.has("version") ? top.whole("version") : 1;
         if (version < 1 || version > VERSION) {

@@ -43,7 +43,7 @@ public record CallPointBlock(ReportInput run) {
                 .leaf("code", guilty.test(run.test()))
                 .close()
                 .open("div", "class", "call-pair");
-        diagram.draw(html, "With the fault", guilty.steps(), step -> false);
+        diagram.draw(html, "With the fault alone, on a value of its own", guilty.steps(), step -> false);
         diagram.draw(
                 html,
                 "Healthy; red messages never came with the fault",

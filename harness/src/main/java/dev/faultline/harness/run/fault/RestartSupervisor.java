@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.fault.internal.call.CallFault;
 import dev.faultline.harness.metrics.sampling.PeriodicTask;
 import dev.faultline.harness.run.internal.restart.SupervisedNode;
 import dev.faultline.harness.store.RunFolder;
@@ -109,7 +110,8 @@ final class RestartSupervisor {
     synchronized void begins(String faultName, Fault fault) {
         nodes.forEach((name, node) -> {
             review(name, node);
-            if (fault.targets().contains(name)) {
+            // Trials at calls come so quickly that the delay of a caller that exits would keep doubling.
+            if (fault.targets().contains(name) || fault instanceof CallFault) {
                 node.restartNow();
             }
             if (node.isDisturbedBy(fault)) {

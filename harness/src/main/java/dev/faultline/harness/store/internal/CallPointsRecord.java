@@ -1,5 +1,6 @@
 package dev.faultline.harness.store.internal;
 
+import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -86,7 +87,8 @@ public record CallPointsRecord(
                             + trap.toLowerCase(Locale.ROOT)
                                     .replaceFirst("(?s)^(\\w+ \\w+) \\S+ (\\w+).*", "$1 $2")
                                     .replace(' ', '-')
-                            + ": {workload: " + of.workload() + ", trap: " + quoted + "}";
+                            + ": {workload: " + of.workload() + ", trap: " + quoted + ", recovery-time: "
+                            + Amounts.plain(of.recoveryTimeSeconds()) + "s}";
         }
     }
 

@@ -1,11 +1,12 @@
 package dev.faultline.harness.fault.internal.call;
 
 import dev.faultline.harness.net.internal.call.CallMessage;
+import java.util.List;
 
 /**
  * A moment in an operation: before a request reaches the callee, or after the callee has answered and before the caller knows.
  *
- * @param result the result that the reply must have; if blank, any but {@code empty} will do
+ * @param result the result that the reply must have; if blank, any but {@code empty} and {@code error} will do
  * @param occurrence which of the operation's matching messages it is, from 1
  */
 public record CallPoint(boolean after, String caller, String callee, String call, String result, int occurrence) {
@@ -30,7 +31,9 @@ public record CallPoint(boolean after, String caller, String callee, String call
                 && call.equals(message.call())
                 && caller.equals(message.link().caller())
                 && callee.equals(message.link().callee())
-                && (result.isEmpty() ? !message.result().equals(CallMessage.EMPTY) : result.equals(message.result()));
+                && (result.isEmpty()
+                        ? !List.of(CallMessage.EMPTY, CallMessage.ERROR).contains(message.result())
+                        : result.equals(message.result()));
     }
 
     /** Such as {@code api/postgres}. */

@@ -1,5 +1,6 @@
 package dev.faultline.harness.net.internal.call;
 
+import dev.faultline.harness.secret.Secrets;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,7 @@ record CallName(String text, int variant) {
     static final CallName NONE = new CallName("", 0);
 
     private static final int PARTS_MAX = 3;
+    private static final int EXACT_SIZE_MAX = 32;
     private static final Pattern TOKEN = Pattern.compile("[^/:.{}]+");
 
     /** IDs and tokens have digits or many capitals. */
@@ -20,6 +22,12 @@ record CallName(String text, int variant) {
 
     static CallName of(String text) {
         return new CallName(text, text.hashCode());
+    }
+
+    /** A poll that finds nothing may differ from one that finds work only by its size. Large sizes count by their power of two. */
+    CallName ofSize(long bytes) {
+        return new CallName(
+                text, 31 * variant + Long.hashCode(bytes < EXACT_SIZE_MAX ? bytes : Long.highestOneBit(bytes)));
     }
 
     boolean isNone() {
@@ -40,6 +48,7 @@ record CallName(String text, int variant) {
 
     /** A path or a key, with {@code *} in place of each part that is no plain word. */
     static String withoutIds(String path) {
-        return TOKEN.matcher(path).replaceAll(part -> WORD.matcher(part.group()).matches() ? "$0" : "*");
+        return TOKEN.matcher(Secrets.mask(path))
+                .replaceAll(part -> WORD.matcher(part.group()).matches() ? "$0" : "*");
     }
 }

@@ -72,7 +72,8 @@ public final class CallRelay implements AutoCloseable {
                     reader(caller, callee),
                     reader(callee, caller),
                     clock,
-                    message -> Optional.of(new HeldMessage(message, end)).filter(observer));
+                    message -> Optional.of(new HeldMessage(message, end, caller::isClosed))
+                            .filter(observer));
             if (!closed && !refusing) {
                 DaemonThreads.start("relay-replies", () -> {
                     connection.forward(true);

@@ -14,9 +14,6 @@ final class HttpDecoder implements ProtocolDecoder {
     private static final long CHUNKED = -1;
     private static final long UNSTATED = -2;
 
-    /** A poll that finds nothing often returns {@code []}, {@code {}} or {@code null}. */
-    private static final int EMPTY_BODY_MAX = 4;
-
     private final DecodedConnection connection;
     private final Queue<CallName> unanswered = new LinkedBlockingQueue<>(DecodedConnection.REMEMBERED_MAX);
 
@@ -35,7 +32,7 @@ final class HttpDecoder implements ProtocolDecoder {
         CallName call =
                 CallName.of(words[0] + " " + CallName.withoutIds(words[1].replaceAll("^http://[^/]*|[?#;].*", "")));
         unanswered.add(call);
-        connection.sent(call);
+        connection.sent(call.ofSize(length));
         skipBody(in, length == UNSTATED ? 0 : length);
     }
 
@@ -47,8 +44,7 @@ final class HttpDecoder implements ProtocolDecoder {
             connection.stopDecoding();
         } else if (status >= 200) {
             CallName call = unanswered.remove();
-            boolean empty = length >= 0 && length <= EMPTY_BODY_MAX;
-            connection.received(empty ? new CallName(call.text(), 0) : call, Integer.toString(status));
+            connection.received(call.ofSize(length), Integer.toString(status));
             skipBody(in, status == 204 || status == 304 || call.text().startsWith("HEAD ") ? 0 : length);
         }
     }

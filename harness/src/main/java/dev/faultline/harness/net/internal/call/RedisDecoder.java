@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,22 +19,8 @@ final class RedisDecoder implements ProtocolDecoder {
     private static final int STRINGS_KEPT = 2;
     private static final int DIGEST_LENGTH = 6;
     private static final Pattern SUBSCRIPTION = Pattern.compile("(?i)[ps]?(un)?subscribe");
-    private static final Set<String> OF_SESSION = Set.of(
-            "ACL",
-            "AUTH",
-            "CLIENT",
-            "CLUSTER",
-            "COMMAND",
-            "CONFIG",
-            "ECHO",
-            "HELLO",
-            "INFO",
-            "PING",
-            "QUIT",
-            "READONLY",
-            "SCRIPT",
-            "SELECT",
-            "SENTINEL");
+    private static final Pattern OF_SESSION = Pattern.compile(
+            "ACL|AUTH|CLIENT|CLUSTER|COMMAND|CONFIG|ECHO|HELLO|INFO|PING|QUIT|READONLY|SCRIPT|SELECT|SENTINEL");
 
     /**
      * @param strings the first few, in the order of the wire
@@ -74,7 +59,7 @@ final class RedisDecoder implements ProtocolDecoder {
     }
 
     private static CallName name(String command, String argument) {
-        if (OF_SESSION.contains(command)) {
+        if (OF_SESSION.matcher(command).matches()) {
             return CallName.NONE;
         }
         if (command.startsWith("EVAL")) {
@@ -126,7 +111,7 @@ final class RedisDecoder implements ProtocolDecoder {
                     if (!line.equals("-1")) {
                         String text = in.text(Long.parseLong(line));
                         in.skip(2);
-                        empty = false;
+                        empty &= text.equals("0-0"); // The cursor of a stream that has nothing to claim.
                         if (strings.size() < STRINGS_KEPT) {
                             strings.add(text);
                         }

@@ -53,12 +53,16 @@ record CallDiscovery(
             long servedAt = timer.now();
             timer.pause(workTime);
             operations.awaitQuiet();
+            int inTime = one.trace().steps().size();
+            boolean right = inspector.isRight();
             operations.beginTrace();
             if (one.trace().isFull()) {
                 throw new SearchEnded(
                         "one " + function + " caused more than " + OperationTrace.MESSAGES_MAX + " messages");
             }
-            if (inspector.isRight()) {
+            // Work that ran during the inspection may be incomplete in the trace. A system that is never quiet ends the
+            // extensions.
+            if (right && (one.trace().steps().size() == inTime || workTime.compareTo(request.idleTime()) > 0)) {
                 observed.add(one);
             } else {
                 requireRight();

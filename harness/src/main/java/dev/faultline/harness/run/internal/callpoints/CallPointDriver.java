@@ -117,7 +117,7 @@ public final class CallPointDriver implements RunParticipant, SearchDriver {
             timer.stop();
             thread.join(TO_STOP.toMillis());
         }
-        if (search.hasWaited()) {
+        if (search.isDecided()) {
             run.effects.skipWait();
         }
         if (search.hasWaitedInVain()) {

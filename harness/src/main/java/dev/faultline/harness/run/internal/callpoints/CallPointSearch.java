@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,10 @@ final class CallPointSearch implements Runnable {
     private final List<String> notes = new ArrayList<>();
     private final long began;
     private long reportedAt;
+
+    /** When the system was back after the latest reset or kill. */
+    private OptionalLong recoveredAt = OptionalLong.empty();
+
     private volatile boolean over;
     private volatile Duration expectedEnd = Duration.ZERO;
     private volatile @Nullable String unfinished = "the run was stopped";
@@ -142,7 +147,10 @@ final class CallPointSearch implements Runnable {
     private void tryNamed(List<CallTrap> chain) {
         CallTrap first = chain.get(0);
         List<CallTrial> trials = planner.at(first);
-        if (trials.isEmpty()) {
+        if (trials.isEmpty() && traffic.seen().contains(first.point())) {
+            throw new SearchEnded(
+                    "the system reaches '" + first.point().text() + "', but no single operation was seen to");
+        } else if (trials.isEmpty()) {
             trials = planner.at(point -> point.link().equals(first.point().link()), first.effect());
             notes.add("no operation reaches '" + first.point().text() + "', so the trap was tried at every call on "
                     + first.point().link());
@@ -172,8 +180,10 @@ final class CallPointSearch implements Runnable {
         do {
             for (CallEffect effect : effects) {
                 if (effect != CallEffect.RACE) {
+                    // A call that did not come again was probably a timer's.
                     tryAll(plan(calls.stream()
                             .map(call -> planner.inRecovery(call, effect))
+                            .filter(trial -> !log.hasMissed(trial.last().point()))
                             .toList()));
                 }
             }
@@ -221,6 +231,10 @@ final class CallPointSearch implements Runnable {
             log.sprung.add(trial);
             recovery.follow(trial);
         });
+        boolean interrupted = sprung && trial.last().effect() != CallEffect.RACE;
+        if (interrupted) {
+            recoveredAt = OptionalLong.of(timer.now());
+        }
         boolean right =
                 inspector.becomesRight(inspector.problems().isEmpty() ? trial.operation.workTime() : Duration.ZERO);
         // A named trap is checked before any further operation can finish its work for it.
@@ -230,7 +244,7 @@ final class CallPointSearch implements Runnable {
                         || timer.hasPassed(request.recoveryTime(), inspector.rightAt()))) {
             requireRight();
         }
-        if (sprung && trial.last().effect() != CallEffect.RACE) {
+        if (interrupted) {
             awaitService(trial.operation);
         }
         return sprung;
@@ -253,12 +267,14 @@ final class CallPointSearch implements Runnable {
 
     /** A queue may repeat interrupted work long after the data looks right. */
     private void awaitRedelivery() {
-        if (log.sprung.stream().anyMatch(trial -> trial.last().effect() != CallEffect.RACE)) {
+        BooleanSupplier waited =
+                () -> recoveredAt.isEmpty() || timer.hasPassed(request.recoveryTime(), recoveredAt.getAsLong());
+        if (!waited.getAsBoolean()) {
             expectedEnd = timer.since(began).plus(request.recoveryTime());
             report(
                     "waiting",
                     "up to " + Excerpts.seconds(request.recoveryTime()) + " for redelivered work (--recovery-time)");
-            inspector.watch(request.recoveryTime(), () -> false);
+            inspector.watch(request.recoveryTime(), waited);
             requireRight();
         }
     }
@@ -306,15 +322,15 @@ final class CallPointSearch implements Runnable {
                 : Collections.max(List.of(expectedEnd, timer.since(began).plus(request.idleTime())));
     }
 
-    /** Whether all work has had its time, so that the end of the run need not wait for it again. */
-    boolean hasWaited() {
-        Violation found = violation;
-        return unfinished == null || (found != null && found.mayBeLate());
+    /** Whether all work has had its time or the data is wrong anyway, so that the end of the run need not wait. */
+    boolean isDecided() {
+        return unfinished == null || violation != null;
     }
 
     /** Whether it has ended at a violation after it had waited. */
     boolean hasWaitedInVain() {
-        return violation != null && hasWaited();
+        Violation found = violation;
+        return found != null && found.mayBeLate();
     }
 
     /** What the search has done. Call it after the final operations, which may show a violation that no inspection could see. */

@@ -32,6 +32,9 @@ final class CallTrial {
 
     Duration took = Duration.ZERO;
 
+    /** Whether the caller gave up on the message before it could be killed. */
+    boolean abandoned;
+
     /** The position in the history at which it began. */
     int firstRank;
 

@@ -69,11 +69,17 @@ final class DataInspector {
         return problems.isEmpty();
     }
 
-    /** The same until a condition holds. The pauses grow, because each read adds to the history. */
+    /** The same until a condition holds. */
     void watch(Duration limit, BooleanSupplier enough) {
+        poll(limit, () -> isCertainlyWrong() || enough.getAsBoolean());
+    }
+
+    /** The same, even if the data is wrong. The pauses grow, because each read adds to the history. */
+    void poll(Duration limit, BooleanSupplier enough) {
         for (Duration pause = PAUSE_MIN; ; pause = Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX))) {
             Duration left = limit.minus(timer.since(clients.sentAt()));
-            if ((!isRight() && isCertainlyWrong()) || enough.getAsBoolean() || left.isNegative()) {
+            isRight();
+            if (enough.getAsBoolean() || left.isNegative()) {
                 return;
             }
             timer.pause(Collections.min(List.of(pause, left)));

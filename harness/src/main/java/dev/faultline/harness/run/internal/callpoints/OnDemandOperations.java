@@ -77,6 +77,17 @@ final class OnDemandOperations implements Generator {
         ended = true;
     }
 
+    /** Makes the reads so far fail in the {@link #history}, because a checker reports only the first read that is wrong. */
+    synchronized void discardReads(Set<String> functions) {
+        events.replaceAll(each -> each.event.type() == EventType.OK && functions.contains(each.event.function())
+                ? new Recorded(
+                        Event.of(EventType.FAIL, each.event.process(), each.event.function(), each.event.value())
+                                .at(each.event.time()),
+                        each.thread,
+                        each.invokedAt)
+                : each);
+    }
+
     /** The position in the history that the next event will have. */
     synchronized int nextRank() {
         return events.size();

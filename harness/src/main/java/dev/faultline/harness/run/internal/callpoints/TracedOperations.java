@@ -37,7 +37,7 @@ final class TracedOperations {
     private volatile boolean learnsReaders;
     private volatile OperationTrace trace;
 
-    /** @param listener gets each message that no inspection has caused */
+    /** @param listener gets each message, because a recovery may run during an inspection */
     TracedOperations(
             TrialClients clients,
             DataInspector inspector,
@@ -59,8 +59,8 @@ final class TracedOperations {
             } else if (!inspector.isReading()
                     || !readers.contains(message.link().caller())) {
                 trace.add(message);
-                listener.accept(message);
             }
+            listener.accept(message);
         });
     }
 

@@ -133,6 +133,10 @@ final class TrialClients {
                 .findFirst();
     }
 
+    void discardReads() {
+        operations.discardReads(workload.reads());
+    }
+
     void resultsWereRight() {
         dueReads.clear();
     }

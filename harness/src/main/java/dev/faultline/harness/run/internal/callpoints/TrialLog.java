@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.internal.callpoints;
 
 import dev.faultline.harness.fault.internal.call.CallEffect;
+import dev.faultline.harness.fault.internal.call.CallPoint;
 import dev.faultline.harness.store.internal.CallPointsRecord.Outcome;
 import dev.faultline.harness.store.internal.CallPointsRecord.Suspect;
 import java.time.Duration;
@@ -28,6 +29,12 @@ final class TrialLog {
 
     long count(Outcome outcome) {
         return planned.stream().filter(trial -> trial.outcome == outcome).count();
+    }
+
+    boolean hasMissed(CallPoint point) {
+        return planned.stream()
+                .anyMatch(trial -> trial.outcome == Outcome.NOT_REACHED
+                        && trial.last().point().equals(point));
     }
 
     Duration timeLeft() {

@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.callpoints;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.internal.call.CallEffect;
 import dev.faultline.harness.fault.internal.call.CallFault;
+import dev.faultline.harness.fault.internal.call.CallPoint;
 import dev.faultline.harness.fault.internal.call.CallTraffic;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.generator.Context;
@@ -30,6 +31,9 @@ record TrialPerformer(
     /** A sound rival may wait for a lock that the held operation has, so it gets only this long beyond its usual time. */
     private static final Duration RIVAL_GRACE = Duration.ofMillis(200);
 
+    /** A restart that has not ended this long after its call was held is waiting for that call. */
+    private static final Duration RESTART_GRACE = Duration.ofSeconds(5);
+
     /**
      * @param sprung is called when the first message is held
      * @return whether a fault was injected
@@ -55,7 +59,7 @@ record TrialPerformer(
                 }
                 Optional<Fault> crash =
                         system.crashOf(caught.join().message().link()).filter(any -> trap.effect() == CallEffect.KILL);
-                if (trap.effect() == CallEffect.KILL && crash.isEmpty()) {
+                if (trap.effect() == CallEffect.KILL && (crash.isEmpty() || !awaitOtherThreads(trial, caught.join()))) {
                     break;
                 }
                 trial.heldAt = timer.now();
@@ -65,7 +69,9 @@ record TrialPerformer(
                 if (trial.faults.isEmpty()) {
                     sprung.run();
                 }
-                if (!inject(trial, new CallFault(trap, caught.join(), crash), prepared)) {
+                int number = inject(trial, new CallFault(trap, caught.join(), crash));
+                boolean complete = trap.effect() != CallEffect.RACE || race(trial, prepared, result);
+                if (!heal(number, armed.stream().skip(trial.faults.size()).findFirst()) || !complete) {
                     break;
                 }
                 trial.outcome = trial.faults.size() == trial.traps.size() ? Outcome.UNDECIDED : Outcome.NOT_REACHED;
@@ -85,27 +91,43 @@ record TrialPerformer(
         return !trial.faults.isEmpty();
     }
 
-    /** Injects and heals the fault, and returns whether it was proved. */
-    private boolean inject(CallTrial trial, CallFault fault, Prepared prepared) {
-        CallEffect effect = fault.trap().effect();
-        Objects.requireNonNull(trial.trace).markHeld(fault.held().message(), effect);
+    /** If a kill interrupted the caller's other threads too, their redelivery could hide a loss. Returns false if the wait was too long for the caller. */
+    private boolean awaitOtherThreads(CallTrial trial, HeldMessage held) {
+        if (trial.abandoned) {
+            return true;
+        }
+        operations.awaitQuiet();
+        trial.abandoned = held.isAbandoned();
+        return !trial.abandoned;
+    }
+
+    private int inject(CallTrial trial, CallFault fault) {
+        Objects.requireNonNull(trial.trace)
+                .markHeld(fault.held().message(), fault.trap().effect());
         int number = system.add(fault);
         trial.faults.add("F" + number);
-        if (effect == CallEffect.KILL) {
-            // If the kill interrupted the caller's other threads too, their redelivery could hide a loss.
-            operations.awaitQuiet();
-        }
         clients.perform(new Request(new Operation("inject", number), Context.FAULTS));
-        boolean complete = effect != CallEffect.RACE || race(trial, prepared);
-        clients.perform(new Request(new Operation("heal", number), Context.FAULTS));
-        return complete && system.isProved(number);
+        return number;
+    }
+
+    /** Returns whether the fault was proved and the next trap can follow. A factory in JUnit may itself make the call of that trap. */
+    private boolean heal(int number, Optional<CompletableFuture<HeldMessage>> next) {
+        CompletableFuture<Completion> healed = clients.send(new Request(new Operation("heal", number), Context.FAULTS));
+        timer.join(CompletableFuture.anyOf(healed, next.orElseGet(CompletableFuture::new)));
+        boolean stuck = !timer.await(RESTART_GRACE, healed::isDone);
+        if (stuck) {
+            next.orElseThrow().join().deliver();
+            timer.join(healed);
+        }
+        return !stuck && system.isProved(number);
     }
 
     /** Returns false if there was no rival to send. */
-    private boolean race(CallTrial trial, Prepared prepared) {
+    private boolean race(CallTrial trial, Prepared prepared, CompletableFuture<Completion> result) {
+        OperationTrace trace = Objects.requireNonNull(trial.trace);
         Duration limit = trial.operation.latency().multipliedBy(3).plus(RIVAL_GRACE);
         if (trial.rival == CallTrial.COPY) {
-            Objects.requireNonNull(trial.trace).clientSends("rival: the same " + trial.operation.function());
+            trace.clientSends("rival: the same " + trial.operation.function());
             timer.await(limit, system.sendCopy()::isDone);
             return true;
         }
@@ -113,6 +135,14 @@ record TrialPerformer(
                 ? clients.draw(limit).stream().toList()
                 : prepared.rivals().get(trial.rival).stream().map(Request::of).toList();
         rivals.forEach(rival -> timer.await(limit, operations.send(rival, "rival: ")::isDone));
+        if (result.isDone()) {
+            // The held call is background work, so its rival is another worker, which needs time to get as far.
+            CallPoint point = trial.last().point();
+            timer.await(
+                    trial.operation.workTime(),
+                    () -> trace.points().containsKey(point.withOccurrence(2 * point.occurrence())));
+            operations.awaitQuiet();
+        }
         return !rivals.isEmpty();
     }
 }

@@ -58,10 +58,13 @@ record ViolationTracer(
         if (!performer.perform(again, () -> {})) {
             return Optional.empty();
         }
-        inspector.watch(
+        clients.discardReads();
+        inspector.poll(
                 request.recoveryTime().multipliedBy(2),
-                () -> unharmed.getAsBoolean()
-                        && inspector.problems().stream().noneMatch(each -> each.kind() == Kind.UNANSWERED));
+                () -> kind == Kind.WRONG
+                        ? !unharmed.getAsBoolean()
+                        : unharmed.getAsBoolean()
+                                && inspector.problems().stream().noneMatch(each -> each.kind() == Kind.UNANSWERED));
         performer.operations().beginTrace();
         return unharmed.getAsBoolean() ? Optional.empty() : Optional.of(again.suspect());
     }

@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.executor;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.metrics.sampling.PeriodicTask;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +33,7 @@ import org.slf4j.LoggerFactory;
 record CallConfirmation(Test test, Provider provider, Progress progress, Clock clock, BooleanSupplier stopped) {
     private static final Logger LOG = LoggerFactory.getLogger(CallConfirmation.class);
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Pattern TRAPS = Pattern.compile("(?: --trap (?:'[^']*'|\\S+))+");
 
     /** Adds the result to the stored search, if that has suspects. */
     void confirm(RunFolder folder) throws InterruptedException {
@@ -46,8 +50,10 @@ record CallConfirmation(Test test, Provider provider, Progress progress, Clock c
             progress.note("repeating '" + suspect.trap() + "' alone on a fresh stack");
             long began = clock.nanos();
             String name = "repeated-" + (reruns.size() + 1);
-            Optional<Violation> repeated =
-                    repeat(suspect, new RunFolder(folder.path().resolve(name)));
+            Optional<Violation> repeated = repeat(
+                            suspect, new RunFolder(folder.path().resolve(name)))
+                    // Work that is merely missing does not explain data that is wrong.
+                    .filter(again -> seen.mayBeLate() || !again.mayBeLate());
             reruns.add(name);
             Violation best = repeated.orElse(seen);
             search.with(new Violation(
@@ -85,8 +91,9 @@ record CallConfirmation(Test test, Provider provider, Progress progress, Clock c
                         test.plan(),
                         test.seed(),
                         test.version(),
-                        test.command(),
-                        test.words(),
+                        TRAPS.matcher(test.command())
+                                .replaceFirst(Matcher.quoteReplacement(" --trap " + Words.inShell(suspect.trap()))),
+                        List.of(),
                         test.objectives(),
                         settings),
                 provider,

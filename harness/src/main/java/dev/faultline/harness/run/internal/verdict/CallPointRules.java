@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -86,6 +87,10 @@ final class CallPointRules {
         if (leftOut > 0) {
             results.add(new RuleResult.NotChecked(
                     NameListFormat.count(leftOut, "kill") + " at calls (--targets, or ChaosContainers.application)"));
+        }
+        if (!search.idle().isEmpty()) {
+            results.add(new RuleResult.NotChecked("messages that the idle system sends too ("
+                    + Excerpts.line(String.join(", ", search.idle())) + ")"));
         }
         if (rare > 0) {
             results.add(new RuleResult.NotChecked(

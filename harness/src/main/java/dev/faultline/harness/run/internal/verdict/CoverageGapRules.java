@@ -43,6 +43,9 @@ final class CoverageGapRules {
 
     /** Without an objective, a single success during a fault is enough, however long clients waited. */
     static List<RuleResult> availability(StoredRun run) {
+        if (CallPointRules.isSearch(run)) {
+            return gap("availability and durability (they need a test with --faults)");
+        }
         if (run.ownLoad().withoutClient()) {
             return gap("availability during and after faults (declare a client)");
         }
@@ -81,6 +84,7 @@ final class CoverageGapRules {
                         .allMatch(operation -> reads.contains(operation.function()));
         if (!run.behavior().explainsInDetail()
                 || CrashImagesRecord.read(run.folder()).isPresent()
+                || CallPointRules.isSearch(run)
                 || (onlyReads && run.ownLoad().loads().isEmpty())) {
             return List.of();
         }

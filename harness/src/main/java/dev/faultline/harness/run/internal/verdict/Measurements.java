@@ -79,8 +79,10 @@ final class Measurements {
         workload = run.workload();
         options = run.options();
         wanted = test.objectives().stream().map(Objective::parse).toList();
-        MetricsRecord ofLoad =
-                measure(run.window().earlier().inWindow(run.window().history()), List.of());
+        // A search pauses between its single operations, which would pass for outages.
+        MetricsRecord ofLoad = CallPointRules.isSearch(run)
+                ? MetricsRecord.none()
+                : measure(run.window().earlier().inWindow(run.window().history()), List.of());
         AlertAnalysis.write(folder, test.topology(), run.faults(), () -> load(ofLoad.rate()));
         backup = BackupRecord.read(folder)
                 .map(drill -> BackupVerdict.of(
@@ -200,8 +202,7 @@ final class Measurements {
         return MeasurementInputs.of(
                         run.test(),
                         !run.isScripted()
-                                && CrashTrialsRecord.read(run.folder()).isEmpty()
-                                && !CallPointRules.isSearch(run),
+                                && CrashTrialsRecord.read(run.folder()).isEmpty(),
                         RoutingMode.of(run.system(), run.workload(), run.options()) != RoutingMode.PINNED,
                         run.window().earlier().windowFrom(),
                         run.system().slowAfter(),

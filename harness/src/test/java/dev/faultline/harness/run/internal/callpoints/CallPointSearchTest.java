@@ -76,6 +76,22 @@ class CallPointSearchTest {
     }
 
     @Test
+    void a_race_in_background_work_waits_for_the_other_worker() throws Exception {
+        search.idempotent = false;
+
+        assertThat(search.run(Defect.UNLOCKED_TOTAL, "race before worker/store POST /increase/*")
+                        .guilty())
+                .isPresent();
+    }
+
+    @Test
+    void a_trap_at_a_call_that_no_operation_makes_is_not_replaced_by_others() throws Exception {
+        assertThat(search.run(Defect.NONE, "reset before worker/store POST /claim/*")
+                        .unfinished())
+                .contains("no single operation");
+    }
+
+    @Test
     void a_rival_is_identical_only_if_the_write_is_idempotent() throws Exception {
         search.idempotent = false;
         assertPassed(search.run(Defect.CHECK_THEN_CHARGE, "race after api/store POST /find/*"));

@@ -169,6 +169,9 @@ final class LoopbackSearch implements SearchedSystem, Recorder {
 
     @Override
     public List<DataProblem> problems(History history) {
+        if (shop.lostAnUpdate) {
+            return List.of(new DataProblem(DataProblem.Kind.WRONG, "the total is too low", List.of()));
+        }
         return Stream.concat(
                         shop.orders.stream()
                                 .filter(order -> !shop.receipts.contains(order))

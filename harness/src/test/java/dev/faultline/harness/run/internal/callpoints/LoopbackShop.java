@@ -32,12 +32,15 @@ final class LoopbackShop implements AutoCloseable {
         CHECK_THEN_CHARGE,
         UNSAFE_REDELIVERY,
         SLOW_RESTART,
+        UNLOCKED_TOTAL,
         NO_CALLS
     }
 
     final Set<Long> orders = ConcurrentHashMap.newKeySet();
     final List<Long> charges = new CopyOnWriteArrayList<>();
     final Set<Long> receipts = ConcurrentHashMap.newKeySet();
+    private final Set<Long> totals = ConcurrentHashMap.newKeySet();
+    volatile boolean lostAnUpdate;
     private final Queue<Long> jobs = new ConcurrentLinkedQueue<>();
     private final Queue<Long> claimed = new ConcurrentLinkedQueue<>();
     private final Map<String, Integer> processes = new ConcurrentHashMap<>(Map.of("api", 0, "worker", 0));
@@ -64,6 +67,9 @@ final class LoopbackShop implements AutoCloseable {
                                 new CallLink(caller, "store", caller, "store"),
                                 store.getAddress().getPort())));
         start("worker");
+        if (defect == Defect.UNLOCKED_TOTAL) {
+            start("worker");
+        }
     }
 
     private Object execute(String command, long value) {
@@ -72,6 +78,11 @@ final class LoopbackShop implements AutoCloseable {
             case "commit" -> orders.add(value) && charges.add(value);
             case "find" -> orders.contains(value) ? value : null;
             case "charge" -> charges.add(value) && orders.add(value) && jobs.add(value);
+            case "total" -> totals.size();
+            case "increase" -> {
+                lostAnUpdate |= !totals.add(value);
+                yield value;
+            }
             case "publish" -> jobs.add(value);
             case "pop" -> jobs.poll();
             case "claim" -> jobs.peek() != null && claimed.add(jobs.peek()) ? jobs.poll() : null;
@@ -123,9 +134,16 @@ final class LoopbackShop implements AutoCloseable {
         while (true) {
             Optional<String> job = call("worker", process, defect == Defect.POP_THEN_WORK ? "pop" : "claim", 0);
             if (job.isPresent()) {
+                if (defect == Defect.UNLOCKED_TOTAL) {
+                    call(
+                            "worker",
+                            process,
+                            "increase",
+                            call("worker", process, "total", 0).orElseThrow());
+                }
                 call("worker", process, "finish", job.get());
             }
-            Clock.system().pause(30_000_000);
+            Clock.system().pause(defect == Defect.UNLOCKED_TOTAL ? 150_000_000 : 30_000_000);
         }
     }
 
