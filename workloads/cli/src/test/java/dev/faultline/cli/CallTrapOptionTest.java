@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,40 @@ class CallTrapOptionTest {
                         other.startsWith("--system") ? "--seed=1" : "--system=" + file,
                         other)
                 .toArray(String[]::new));
+    }
+
+    @Test
+    void a_search_takes_every_declared_workload_unless_the_test_names_one() throws IOException {
+        Path file = Files.writeString(folder.resolve("compose.yaml"), """
+                services: {api: {image: api}, db: {image: db}}
+                x-faultline:
+                  tests: {survives-every-call: {trap: every-call}}
+                  entry: api
+                  groups: {api: {port: 80, calls: [db]}, db: {port: 5432}}
+                  client:
+                    register: {write: "PUT /items/{key} {value}", read: {request: "GET /items/{key}", absent: 404}}
+                    set: {add: "POST /orders {value}", read: GET /orders}
+                """);
+
+        assertThat(Terminal.run("run", file.toString(), "--dry-run").toString())
+                .containsSubsequence(" · set · ", "goes on with the workload register")
+                .doesNotContain("set-full");
+        assertThat(Terminal.run("run", file.toString(), "--dry-run", "--workload=register")
+                        .toString())
+                .contains(" · register · ")
+                .doesNotContain("goes on");
+    }
+
+    @Test
+    void the_schedule_of_a_search_is_rejected() throws IOException {
+        Files.writeString(folder.resolve("call-points.json"), "{}");
+        Path schedule = Files.writeString(folder.resolve("schedule.json"), "{\"faults\": []}");
+
+        assertThat(Terminal.run("run", "--system=etcd", "--dry-run", "--schedule=" + schedule)
+                        .err())
+                .singleElement()
+                .asString()
+                .contains("cannot repeat traps at calls");
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.faultline.cli.internal.ci.JsonOption;
 import dev.faultline.cli.internal.ci.ReportOptions;
 import dev.faultline.cli.internal.ci.TestName;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.cli.internal.options.SparkMasterOption;
 import dev.faultline.compose.ComposeSystem;
@@ -143,6 +144,7 @@ public final class RunCommand implements Callable<Integer> {
 
     Function<Test, ResultPublisher> reporting = test -> ResultPublisher.NONE;
     private ResultPublisher reported = ResultPublisher.NONE;
+    private List<String> searched = List.of();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -181,6 +183,8 @@ public final class RunCommand implements Callable<Integer> {
     /** Completes the settings before the first run. */
     void prepare() {
         runs.check();
+        searched = options.workloadsToSearch();
+        searched.stream().findFirst().ifPresent(options::useWorkload);
         TestOptions.raiseDefaultTimeLimit(List.of(options), options.seed()).ifPresent(notes::add);
         notes.addAll(applyBaseline());
     }
@@ -255,6 +259,9 @@ public final class RunCommand implements Callable<Integer> {
             source.describeRun(unsupported ->
                             options.resolve(first, kinds -> unsupported).faults())
                     .forEach(console::line);
+            searched.stream()
+                    .skip(1)
+                    .forEach(name -> console.line("The search goes on with the workload " + name + "."));
             console.line(DRY_RUN);
             reported.cases().accept(TestCase.of(reported.name(), TestCase.Status.SKIPPED, DRY_RUN));
             return ExitCode.VALID;
@@ -306,7 +313,36 @@ public final class RunCommand implements Callable<Integer> {
         return summarize(test, outcomes, console);
     }
 
+    /** A search goes on to the next workload until one has a violation that is not muted. The workloads that pass then do not count. */
     private int inTurn(ProviderSource source, Test test, Path kept, Console console) throws InterruptedException {
+        List<Outcome> outcomes = new ArrayList<>();
+        Iterator<String> later = searched.stream().skip(1).iterator();
+        while (true) {
+            // If a signal ends the process, the later workloads are missing.
+            int soFar = later.hasNext() || !outcomes.isEmpty()
+                    ? ExitCode.worst(codeOfOthers, ExitCode.UNKNOWN)
+                    : codeOfOthers;
+            List<Outcome> own = ofOneWorkload(source, test, kept, console, soFar);
+            if (own.stream().anyMatch(one -> one.kind() != VerdictKind.VALID)
+                    || (outcomes.isEmpty() && !later.hasNext())) {
+                outcomes.addAll(own);
+            }
+            if (!later.hasNext()
+                    || own.stream()
+                            .anyMatch(one -> one.kind() == VerdictKind.INVALID
+                                    && (expected() == VerdictKind.INVALID || !reported.passes(expected(), one)))) {
+                return summarize(test, outcomes, console);
+            }
+            if (GracefulShutdown.isEnding()) {
+                return ExitCode.worst(summarize(test, outcomes, console), ExitCode.UNKNOWN);
+            }
+            options.useWorkload(later.next());
+            console.line("");
+        }
+    }
+
+    private List<Outcome> ofOneWorkload(ProviderSource source, Test test, Path kept, Console console, int soFar)
+            throws InterruptedException {
         console.line(Telling.headline(options.resolve(test.seed(), source::lacking), source.name()));
         Provider provider = source.ready(test.system().image(test.options()), console);
         // What the machine lacks is known for certain only now.
@@ -329,12 +365,12 @@ public final class RunCommand implements Callable<Integer> {
                         runs.until(expected, outcome -> !reported.passes(expected, outcome)),
                         watch,
                         console)
-                .execute(tests, codeOfOthers, run -> (embedded ? run.embedded() : run).repeatedBy(reported.again()));
+                .execute(tests, soFar, run -> (embedded ? run.embedded() : run).repeatedBy(reported.again()));
         if (runs.areMany()) {
             console.line("");
             SequentialRuns.lines(outcomes).forEach(console::line);
         }
-        return summarize(test, outcomes, console);
+        return outcomes;
     }
 
     /** Prints the failure rate if the user asked for it, and returns the worst exit code. */

@@ -7,8 +7,10 @@ import dev.faultline.cli.internal.options.ConsistencyOption;
 import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.cli.internal.url.UrlSystem;
 import dev.faultline.compose.internal.StatedGuarantees;
+import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.option.internal.TimeLimitException;
 import dev.faultline.harness.option.internal.WaitForFailover;
 import dev.faultline.harness.run.Test;
@@ -23,6 +25,7 @@ import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import dev.faultline.sim.SimulationSource;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,6 +209,21 @@ public final class TestOptions {
                 ? Optional.of(
                         "WARNING: This run ignores the file's guarantees, which only hunt reads. Pass --workload, --faults and --option, or state them under tests.")
                 : Optional.empty();
+    }
+
+    /** The workloads that a call-point search takes in turn, because the test names none; otherwise empty. */
+    List<String> workloadsToSearch() {
+        if (namesWorkload()
+                || !CallTrap.areIn(settings().get(Setting.TRAP))
+                || !(system() instanceof TakesOperations clients)) {
+            return List.of();
+        }
+        // Only a set has effects, so it comes first.
+        return classPath.workloads().keySet().stream()
+                .filter(name -> !name.equals("probe")
+                        && !clients.declaredOperations(name).isEmpty())
+                .sorted(Comparator.comparing(name -> !name.equals("set")))
+                .toList();
     }
 
     boolean namesWorkload() {

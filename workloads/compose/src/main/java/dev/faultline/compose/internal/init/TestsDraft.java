@@ -6,7 +6,8 @@ import java.util.List;
 final class TestsDraft {
     private TestsDraft() {}
 
-    static void write(List<NamedGroup> groups, YamlLines lines) {
+    /** @param writes whether the client is known to write, without which a search could check nothing */
+    static void write(List<NamedGroup> groups, boolean writes, YamlLines lines) {
         // A few random kills could all miss the group that has the data.
         List<String> kills = groups.stream()
                 .filter(group -> groups.size() > 1 && !group.tier().isBalancer())
@@ -23,7 +24,10 @@ final class TestsDraft {
                             ? "Checks that it serves again after it was frozen."
                             : "Checks that it serves while it has a quorum and afterwards, when nodes freeze or are cut off.");
             lines.stated("survives-stalls", single ? "{faults: [pause]}" : "{faults: [pause, partition]}");
-            if (kills.size() > 1) {
+            if (kills.size() > 1 && writes) {
+                lines.comment("Checks the data after a race, a reset and a kill at each call between the groups.");
+                lines.stated("survives-every-call", "{trap: every-call}");
+            } else if (kills.size() > 1) {
                 lines.comment("Once the client writes, this tries a race, a reset and a kill at each call:");
                 lines.comment("survives-every-call: {trap: every-call}");
             }
