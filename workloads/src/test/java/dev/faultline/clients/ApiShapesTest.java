@@ -3,6 +3,10 @@ package dev.faultline.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.faultline.checkers.history.Event;
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.verdict.Invalid;
+import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.clients.OrderApi.Quirk;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
@@ -11,8 +15,10 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
+import dev.faultline.workloads.set.GrowOnlySet;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The usual shapes of APIs can be declared, and show exactly what the server has lost. */
+/** The usual shapes of APIs can be declared, and the checker reports exactly what the server has lost. */
 class ApiShapesTest {
     private static final List<Long> ALL = List.of(1001L, 1002L, OrderApi.VICTIM, 1004L);
     private static final List<Long> REST = List.of(1001L, 1002L, 1004L);
@@ -85,15 +91,19 @@ class ApiShapesTest {
                 .formatted(request, result);
     }
 
+    private static Completion addAndRead(String yaml, Quirk... quirks) throws Exception {
+        return addAndRead(yaml, ALL, quirks);
+    }
+
     /** Each operation has a process of its own, and the read follows a new login, as in a run. */
     @SuppressWarnings("try") // close() may be interrupted
-    private static Completion addAndRead(String yaml, Quirk... quirks) throws Exception {
+    private static Completion addAndRead(String yaml, List<Long> sent, Quirk... quirks) throws Exception {
         TakesOperations clients = (TakesOperations) OrderApi.client(yaml).offered();
         Options run = Options.resolve(List.of(), Map.of());
         try (OrderApi api = new OrderApi(quirks)) {
             Node node = Loopback.node("n1", api.port());
             assertThat(clients.checkBeforeLoad("set", node, run, TIMEOUT)).isEmpty();
-            for (long value : ALL) {
+            for (long value : sent) {
                 try (ClientProcess client = clients.client("set", node, run, TIMEOUT, Path.of(""))) {
                     assertThat(client.invoke(new Invocation(value, 0, value, "add", value)))
                             .isEqualTo(Completion.ok(value));
@@ -106,12 +116,35 @@ class ApiShapesTest {
         }
     }
 
+    /** What the workload's checker says about the acknowledged adds and this read. */
+    private static String verdict(Completion read) {
+        assertThat(read.error()).isNull();
+        List<Event> events = new ArrayList<>();
+        ALL.forEach(value -> events.addAll(List.of(Event.invoke(0, "add", value), Event.ok(0, "add", value))));
+        events.addAll(List.of(Event.invoke(0, "read", null), Event.ok(0, "read", read.value())));
+        GrowOnlySet set = new GrowOnlySet();
+        Verdict verdict = set.checker(Options.resolve(set.options(), Map.of())).check(History.of(events));
+        return verdict instanceof Invalid invalid ? invalid.witness().summary() : verdict.word();
+    }
+
     @ParameterizedTest
     @MethodSource("shapes")
-    void a_read_has_every_element_but_a_lost_or_changed_one(String yaml) throws Exception {
-        assertThat(addAndRead(yaml)).isEqualTo(Completion.ok(ALL));
-        assertThat(addAndRead(yaml, Quirk.LOSES)).isEqualTo(Completion.ok(REST));
-        assertThat(addAndRead(yaml, Quirk.CORRUPTS)).isEqualTo(Completion.ok(REST));
+    void a_sound_server_passes_and_one_that_loses_or_changes_a_write_fails(String yaml) throws Exception {
+        assertThat(verdict(addAndRead(yaml))).isEqualTo("valid");
+        for (Quirk quirk : List.of(Quirk.LOSES, Quirk.CORRUPTS)) {
+            Completion read = addAndRead(yaml, quirk);
+            assertThat(read).isEqualTo(Completion.ok(REST));
+            assertThat(verdict(read)).contains("1003 was lost");
+        }
+    }
+
+    @Test
+    void a_repeated_write_that_can_be_fetched_by_two_ids_is_a_duplicate() throws Exception {
+        List<Long> sent = List.of(1001L, 1002L, 1002L, 1003L, 1004L);
+
+        assertThat(verdict(addAndRead(BY_ID, sent))).isEqualTo("valid");
+        assertThat(verdict(addAndRead(BY_VALUE, sent, Quirk.IGNORES_KEYS))).isEqualTo("valid");
+        assertThat(verdict(addAndRead(BY_ID, sent, Quirk.IGNORES_KEYS))).contains("1002", "more than once");
     }
 
     @Test

@@ -179,14 +179,12 @@ public final class ClientDerivation {
             RecordedRequest request = step.request();
             Object until = step.keys().get("until");
             if (!(until == null
-                    ? step.accepts(session.send(request))
+                    ? step.isAcknowledgedBy(session.send(request))
                     : session.await(
                             session.patience, () -> session.send(request).meets(until.toString())))) {
-                throw session.reply(request).status() == 429
-                        ? RequestReplay.refusal(request, session.reply(request))
-                        : ReplaySession.failure(
-                                request.place() + ": " + session.reply(request),
-                                "give this request a field that accepts any text, so that it can be repeated");
+                throw ReplaySession.failure(
+                        request.place() + ": " + session.reply(request),
+                        "give this request a field that accepts any text, so that it can be repeated");
             }
         }
         return new Written(session.value, Map.copyOf(session.replies));

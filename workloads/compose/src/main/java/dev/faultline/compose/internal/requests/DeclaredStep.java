@@ -60,6 +60,14 @@ record DeclaredStep(RecordedRequest request, Map<String, Object> keys) {
         return reply.meets(keys.getOrDefault("ok", "2xx").toString());
     }
 
+    /** For a write. A rate limit is no outage, and would spoil the test too. */
+    boolean isAcknowledgedBy(TrialExchange reply) {
+        if (reply.status() == 429) {
+            throw RequestReplay.refusal(request, reply);
+        }
+        return accepts(reply);
+    }
+
     DeclaredStep with(String key, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(keys);
         more.put(key, value);

@@ -60,12 +60,7 @@ public final class DerivedClient {
         Map<Integer, TrialExchange> before = Map.copyOf(session.replies);
         session.value++;
         try {
-            boolean written = add.get(0).accepts(session.send(add.get(0).request(), node, timeout, overdue));
-            if (session.reply(add.get(0).request()).status() == 429) {
-                throw RequestReplay.refusal(
-                        add.get(0).request(), session.reply(add.get(0).request()));
-            }
-            if (!written) {
+            if (!add.get(0).isAcknowledgedBy(session.send(add.get(0).request(), node, timeout, overdue))) {
                 session.replies.putAll(before);
                 return false;
             }

@@ -38,9 +38,13 @@ record RecordedRequest(int number, String place, String origin, String line, Map
                     + "|upgrade-insecure-requests|traceparent|sentry-trace|baggage|postman-token");
 
     RecordedRequest {
+        headers = Collections.unmodifiableMap(ignoringCase(headers));
+    }
+
+    private static Map<String, String> ignoringCase(Map<String, String> headers) {
         Map<String, String> copy = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         copy.putAll(headers);
-        headers = Collections.unmodifiableMap(copy);
+        return copy;
     }
 
     /** @throws IllegalArgumentException with the end of a message about this place */
@@ -51,8 +55,7 @@ record RecordedRequest(int number, String place, String origin, String line, Map
             throw new IllegalArgumentException(
                     "needs a method such as POST and a URL such as http://localhost:8080/orders");
         }
-        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        headers.putAll(given);
+        Map<String, String> headers = ignoringCase(given);
         headers.keySet().removeIf(INCIDENTAL.asMatchPredicate());
         headers.remove("Accept", "*/*");
         String authority = parts.group(3) + Objects.toString(parts.group(4), "");
@@ -65,9 +68,14 @@ record RecordedRequest(int number, String place, String origin, String line, Map
         if (!body.isEmpty() && headers.getOrDefault(TYPE, FORM).equals(FORM)) {
             headers.put(TYPE, body.strip().matches("(?s)[{\\[].*") ? JSON : body.contains("=") ? FORM : "text/plain");
         }
-        String content = headers.getOrDefault(TYPE, "").startsWith(JSON) && !body.contains("}\n{")
-                ? body.replaceAll("\\R\\s*", " ")
-                : body;
+        String content = body;
+        if (headers.getOrDefault(TYPE, "").startsWith(JSON)) {
+            if (body.matches("(?s).*}\\s*\\n\\s*\\{.*")) {
+                headers.put(TYPE, "application/x-ndjson");
+            } else {
+                content = body.replaceAll("\\R\\s*", " ");
+            }
+        }
         String target =
                 Objects.toString(parts.group(5), "").replaceFirst("^/?", "/").replace(" ", "%20");
         String origin = Objects.toString(parts.group(1), "http") + "://" + authority;
@@ -124,8 +132,7 @@ record RecordedRequest(int number, String place, String origin, String line, Map
     }
 
     RecordedRequest withHeaders(Consumer<Map<String, String>> change) {
-        Map<String, String> changed = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        changed.putAll(headers);
+        Map<String, String> changed = ignoringCase(headers);
         change.accept(changed);
         return new RecordedRequest(number, place, origin, line, changed);
     }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads curl commands with the quoting of a POSIX shell, or of cmd.exe as browsers write it. It executes nothing.
- * Besides commands it knows comments, assignments, variables and {@code $(curl ... | jq ...)}.
+ * Besides commands it knows comments, assignments, variables, here-documents and {@code $(curl ... | jq ...)}.
  */
 final class ShellScript {
     private static final String GAP = "[ \\t\u00a0]+|[\\\\^`][ \\t]*\\n|#.*|```.*|\\$ ";
@@ -88,14 +88,22 @@ final class ShellScript {
     /** The words of each command, without redirections of the output. */
     private List<List<String>> pipeline() {
         List<List<String>> commands = new ArrayList<>(List.of(new ArrayList<>()));
+        MatchResult document = null;
         while (!take("(?=[\\n;&)]|\\z)")) {
             if (take("\\|\\s*")) {
                 commands.add(new ArrayList<>());
-            } else if (take("<<")) {
-                throw new IllegalArgumentException("a here-document is not supported; write the body as -d '...'");
+            } else if (take("<<-? *(['\"]?)(\\w+)\\1")) {
+                document = taken;
             } else if (!take(GAP + "|\\d?>>? *&?[^\\s;|)]+")) {
                 commands.get(commands.size() - 1).add(word());
             }
+        }
+        if (document != null) {
+            String end = "\\n[ \\t]*" + document.group(2) + "(?= *(\\n|\\z))";
+            String body = !document.group(1).isEmpty() && take("(?s)(.*?)" + end)
+                    ? taken.group(1)
+                    : expanded(end, "", "the here-document");
+            commands.get(0).replaceAll(word -> word.matches("(-d)?@-") ? word.replace("@-", body) : word);
         }
         return commands;
     }
@@ -111,7 +119,8 @@ final class ShellScript {
                 // cmd.exe removes the carets, and then the C runtime removes the backslashes.
                 word.append(taken.group(1).replaceAll("(?s)\\^\\n?(.)", "$1").replaceAll("\\\\([\\\\\"$`])", "$1"));
             } else if (take("\"")) {
-                doubleQuoted(word);
+                // Postman also escapes an exclamation mark, where bash would keep the backslash.
+                word.append(expanded("\"", "\"!", "the quote \""));
             } else if (take("['‘’“”]")) {
                 throw new IllegalArgumentException(
                         "the quote " + taken.group() + " must be a plain ' or \", and be closed");
@@ -122,15 +131,17 @@ final class ShellScript {
         return word.toString();
     }
 
-    /** Postman also escapes an exclamation mark, where bash would keep the backslash. */
-    private void doubleQuoted(StringBuilder word) {
-        while (!take("\"")) {
+    /** The text up to a pattern, with its variables replaced. A backslash escapes the shell's characters and the given ones. */
+    private String expanded(String end, String escaped, String subject) {
+        StringBuilder word = new StringBuilder();
+        while (!take(end)) {
             if (at == text.length()) {
-                throw new IllegalArgumentException("the quote \" is not closed");
+                throw new IllegalArgumentException(subject + " is not closed");
             }
-            word.append(
-                    take("\\\\(?:\\n|([\"\\\\$`!]))") ? Objects.toString(taken.group(1), "") : expansionOrCharacter());
+            boolean escape = take("\\\\(?:\\n|([\\\\$`" + escaped + "]))");
+            word.append(escape ? Objects.toString(taken.group(1), "") : expansionOrCharacter());
         }
+        return word.toString();
     }
 
     /** Firefox writes a character below 256 as one hexadecimal escape, so that is no byte here. */

@@ -54,6 +54,7 @@ class ClientDerivationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             whole  | GET /notes result: 'jq: .rows[].text'
+            lines  | GET /notes result: 'jq: .[].text'
             link   | next: link
             header | next: header Next-page last: no header Next-page
             from   | GET /notes?from={cursor} result: 'jq: .rows[].text' cursor: /end last: no /end

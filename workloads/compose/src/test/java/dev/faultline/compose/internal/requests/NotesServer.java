@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An API on loopback with users, books and their notes. Its traits choose how it logs in, acknowledges and lists. */
@@ -109,6 +110,13 @@ final class NotesServer implements AutoCloseable {
 
     private Answer list(HttpExchange exchange) {
         String style = traits.get(0);
+        if (style.equals("lines")) {
+            return new Answer(
+                    200,
+                    notes.values().stream()
+                            .map(note -> JSON.valueToTree(note) + "\n")
+                            .collect(Collectors.joining()));
+        }
         Matcher given = Pattern.compile("\\b" + style + "=t?(\\d+)")
                 .matcher(String.valueOf(exchange.getRequestURI().getQuery()));
         int position = given.find() ? Integer.parseInt(given.group(1)) : 0;

@@ -92,7 +92,7 @@ class RequestFileTest {
             curl api -d '{                    ~ be closed
             curl api -d "{                    ~ not closed
             curl api -d “a”                   ~ must be a plain
-            curl api -d @- <<EOF              ~ here-document
+            curl api -d @- <<EOF              ~ here-document is not closed
             curl api -d @missing              ~ missing
             curl api --digest                 ~ --digest is not supported
             curl api -H                       ~ needs a value
@@ -136,6 +136,24 @@ class RequestFileTest {
                         file.variables.hide(file.requests.get(0)).text()))
                 .contains("${")
                 .doesNotContain("hunter");
+    }
+
+    @Test
+    void a_here_document_is_the_body_and_has_variables_unless_its_name_is_quoted() throws IOException {
+        RequestFile file = read("""
+                ID=$(curl api/a -d @- << EOF | jq .id
+                  {"a": "it's \\"$PORT\\" \\$5"}
+                EOF
+                )
+                curl api/b --json @- <<'EOF'
+                {"a": "$PORT"}
+                {"a": 2}
+                EOF""");
+
+        assertThat(file.requests)
+                .extracting(RecordedRequest::line)
+                .containsExactly("POST /a {\"a\": \"it's \\\"8080\\\" $5\"}", "POST /b {\"a\": \"$PORT\"}\n{\"a\": 2}");
+        assertThat(file.requests.get(1).hasType("ndjson")).isTrue();
     }
 
     @Test

@@ -40,8 +40,11 @@ record ElementFetcher(
     /** One stray error must not waste thousands of fetches. */
     private static final int ATTEMPTS = 3;
 
-    /** @param values the placeholders of the add, and what it captured */
-    record Add(Map<String, Object> values, Meaning outcome) {
+    /**
+     * @param values the placeholders of the add, and what it captured
+     * @param copy a repetition that got another ID
+     */
+    record Add(Map<String, Object> values, Meaning outcome, Optional<Add> copy) {
         boolean acknowledged() {
             return outcome == Meaning.OK;
         }
@@ -49,16 +52,24 @@ record ElementFetcher(
 
     private record Fetched(boolean present, String exchange) {}
 
-    /** The first acknowledgement counts, so that a repeated add cannot replace a lost element with a new one. */
     void remember(Map<String, Object> values, Sent sent) {
         Map<String, Object> all = new HashMap<>(values);
         all.putAll(sent.captured());
         if (all.keySet().containsAll(needed)) {
             adds.merge(
                     ((Number) Objects.requireNonNull(all.get("value"))).longValue(),
-                    new Add(all, sent.meaning()),
-                    (first, later) -> first.acknowledged() || later.outcome == Meaning.FAILED ? first : later);
+                    new Add(all, sent.meaning(), Optional.empty()),
+                    this::merged);
         }
+    }
+
+    /** The first acknowledgement counts, so that a repeated add cannot replace a lost element with a new one. */
+    private Add merged(Add first, Add later) {
+        if (!first.acknowledged()) {
+            return later.outcome == Meaning.FAILED ? first : later;
+        }
+        boolean same = needed.stream().allMatch(name -> Objects.equals(first.values.get(name), later.values.get(name)));
+        return same ? first : new Add(first.values, first.outcome, Optional.of(later));
     }
 
     /**
@@ -77,6 +88,14 @@ record ElementFetcher(
         Map<Long, Fetched> fetched = fetchAll(wanted, deadline);
         elements.removeIf(value -> fetched.containsKey(value) && !fetched.get(value).present);
         all.keySet().removeAll(new HashSet<>(elements));
+        if (list.isEmpty()) {
+            NavigableMap<Long, Add> copies = new TreeMap<>();
+            wanted.forEach((value, add) -> add.copy.ifPresent(copy -> copies.put(value, copy)));
+            copies.keySet().removeAll(all.keySet());
+            Map<Long, Fetched> twice = fetchAll(copies, deadline);
+            twice.values().removeIf(copy -> !copy.present);
+            elements.addAll(twice.keySet());
+        }
         all.values().removeIf(add -> !add.acknowledged());
         if (!all.isEmpty()) {
             long first = all.firstKey();
@@ -157,7 +176,8 @@ record ElementFetcher(
             String exchange = reply == null ? sent.error() : reply.exchange();
             if (sent.meaning() == Meaning.OK || sent.meaning() == Meaning.ABSENT) {
                 return new Fetched(
-                        sent.meaning() == Meaning.OK && fetch.results().shows(sent.whole(), value), exchange);
+                        sent.meaning() == Meaning.OK && fetch.results().shows(sent.whole(), value, fetch.uses("value")),
+                        exchange);
             }
             if (attempt == ATTEMPTS) {
                 throw new MissingPage("the fetch of " + value + " failed: " + exchange);
@@ -168,7 +188,8 @@ record ElementFetcher(
     /** The exchange that shows this value before any add, if there is one. It would hide the loss of that value. */
     Optional<String> findUnwritten(RetryingSender sender, long value, LongSupplier deadline)
             throws UnusableReply, InterruptedException {
-        Add none = new Add(Map.of("value", value, OperationSignature.ID, new UUID(0, 0)), Meaning.FAILED);
+        Add none = new Add(
+                Map.of("value", value, OperationSignature.ID, new UUID(0, 0)), Meaning.FAILED, Optional.empty());
         try {
             return needed.isEmpty()
                     ? Optional.of(fetchOne(sender, value, none, deadline))

@@ -24,7 +24,7 @@ final class JqCondition {
     private static final String PATH = "[\\w.\\[\\]\"]*";
     private static final String OPTIONAL = PATH + "\\s*(?:[=!]=\\s*null|//|\\?|\\|\\s*not\\b)";
 
-    /** Equality with a literal is left out, because a missing field cannot make it true. */
+    /** Equality with a literal is left out, because a missing field can make it true only in a filter that negates or counts. */
     private static final String COMPARED = PATH + "[\\s)]*(?:[<>]|!=|==\\s*\\.|\\|\\s*length)";
 
     private JqCondition() {}
@@ -62,10 +62,11 @@ final class JqCondition {
     /** @param elsewhere whether another object had the field, as only some items of a list may have an error */
     private static boolean needs(JqFilter filter, String field, boolean held, boolean elsewhere) {
         String name = "[.\"]" + Pattern.quote(field) + "(?!\\w)";
+        boolean equated = has(filter, name + PATH + "\\s*==");
+        boolean decisive = held ? equated && !elsewhere && has(filter, "\\b(select\\(|not\\b)") : equated || !elsewhere;
         return has(filter, name)
                 && !has(filter, name + OPTIONAL + "|has\\(" + name)
-                && ((!held && (!elsewhere || has(filter, name + PATH + "\\s*==")))
-                        || has(filter, name + COMPARED + "|[<>=]\\s*" + PATH + name));
+                && (decisive || has(filter, name + COMPARED + "|[<>=]\\s*" + PATH + name));
     }
 
     private static boolean has(JqFilter filter, String pattern) {

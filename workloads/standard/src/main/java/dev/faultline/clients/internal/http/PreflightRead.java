@@ -33,24 +33,13 @@ record PreflightRead(String workload, OperationExecutor process) {
     Optional<String> run() throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return setUp() && logIn() ? read() : Optional.empty();
+                return prepare() ? read() : Optional.empty();
             } catch (UnusableReply e) {
                 if (attempt == ATTEMPTS) {
                     throw new BadInputException("client: " + e.getMessage(), e);
                 }
                 process.sender().clock().pause(RETRY_DELAY.toNanos());
             }
-        }
-    }
-
-    private boolean setUp() throws UnusableReply, InterruptedException {
-        try {
-            process.sender().setup().complete(process.sender(), process.deadline());
-            return true;
-        } catch (DefiniteFailure e) {
-            return false;
-        } catch (UnusableReply e) {
-            throw new UnusableReply(OperationSignature.SETUP + ": " + e.getMessage());
         }
     }
 
@@ -65,11 +54,15 @@ record PreflightRead(String workload, OperationExecutor process) {
         }
     }
 
-    private boolean logIn() throws UnusableReply, InterruptedException {
+    /** Runs the setup and the login. Returns whether the server answered. */
+    private boolean prepare() throws UnusableReply, InterruptedException {
+        String part = OperationSignature.SETUP;
         Optional<LoginSession> session = process.sender()
                 .session()
                 .filter(login -> process.endpoints().values().stream().anyMatch(DeclaredOperation::needsLogin));
         try {
+            process.sender().setup().complete(process.sender(), process.deadline());
+            part = OperationSignature.LOGIN;
             if (session.isPresent()) {
                 session.get().credentials(process.sender(), process.deadline());
             }
@@ -77,7 +70,7 @@ record PreflightRead(String workload, OperationExecutor process) {
         } catch (DefiniteFailure e) {
             return false;
         } catch (UnusableReply e) {
-            throw new UnusableReply(OperationSignature.LOGIN + ": " + e.getMessage());
+            throw new UnusableReply(part + ": " + e.getMessage());
         }
     }
 

@@ -15,6 +15,16 @@ record PreparedRequest(
         Map<String, String> headers,
         @Nullable String body) {
 
+    /** Each line of NDJSON ends with a newline, which a declaration's request does not keep. */
+    PreparedRequest {
+        if (body != null
+                && !body.endsWith("\n")
+                && headers.entrySet().stream()
+                        .anyMatch(header -> header.toString().matches("(?i)content-type=.*nd-?json.*"))) {
+            body += "\n";
+        }
+    }
+
     PreparedRequest to(String otherTarget) {
         return new PreparedRequest(method, otherTarget, headers, body);
     }

@@ -109,6 +109,11 @@ final class Reply {
         return Optional.of(rows);
     }
 
+    /** The content, in which several lines of NDJSON are an array. */
+    JsonNode document() {
+        return isJson() ? content() : lines().orElse(content());
+    }
+
     boolean isPlainText() {
         return header("content-type").stream().anyMatch(type -> type.startsWith("text/plain"));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,7 @@ record ResultExtractor(
             throw new UnusableReply("the reply may be truncated: it has no Content-Length, is not chunked, and is not"
                     + " a whole JSON object or array: " + reply);
         }
-        return place.need(reply.isJson() ? reply.content() : reply.lines().orElse(reply.content()), "result");
+        return place.need(reply.document(), "result");
     }
 
     long number(Reply reply) throws UnusableReply {
@@ -114,9 +115,18 @@ record ResultExtractor(
         }
     }
 
-    /** Whether the result is this value, or has it in any of its fields. An empty body has lost it. */
-    boolean shows(Reply reply, long value) throws UnusableReply {
-        return !(reply.isEmpty() && place.isInBody()) && valuesIn(result(reply)).contains(value);
+    /**
+     * Whether the result is this value, or has it in any of its fields. An empty body has lost it.
+     *
+     * @param requested whether the request named the value, so that an echo of it could hide a lost content
+     */
+    boolean shows(Reply reply, long value, boolean requested) throws UnusableReply {
+        int fields = reply.isEmpty() && place.isInBody() ? 0 : Collections.frequency(valuesIn(result(reply)), value);
+        if (fields > 1 && requested && place.equals(ReplySelector.WHOLE)) {
+            throw new UnusableReply(
+                    "result: must name the field with the content, because several have the value in " + reply);
+        }
+        return fields > 0;
     }
 
     /** Beside a written text, a bare number in another field may be an ID that the server only echoes. */

@@ -55,7 +55,7 @@ public final class TrialExchange {
     }
 
     public JsonNode content() {
-        return reply.content();
+        return reply.document();
     }
 
     public int status() {
@@ -71,8 +71,8 @@ public final class TrialExchange {
     /** The value that a capture of this place would take. */
     public Optional<String> find(String place) {
         String plain = place.replaceFirst("^decoded ", "");
-        return ReplySelector.of(plain)
-                .find(reply)
+        ReplySelector selector = ReplySelector.of(plain);
+        return (selector.isInBody() ? selector.find(content()) : selector.find(reply))
                 .filter(found -> !found.isNull())
                 .map(Reply::text)
                 .map(text -> plain.equals(place) ? text : PlaceholderTemplate.percentDecoded(text));

@@ -36,6 +36,10 @@ class JqConditionTest {
             jq: .a.n == .b.n                  % {"a": {"n": 5}, "b": {}}            % FAILED
             jq: all(.[]; .lag < 5)            % [{"lag": 1}, {}]                    % FAILED
             jq: .orphans | length == 0        % {"error": "down"}                   % FAILED
+            jq: map(select(.a == 1)) == []    % [{"b": 1}]                          % FAILED
+            jq: map(select(.a == 1)) == []    % [{"b": 1}, {"a": 2}]                % TRUE
+            jq: map(select(.a == 1)) == []    % []                                  % TRUE
+            jq: any(.a == 1) | not            % [{"b": 1}]                          % FAILED
             jq: .lag < 5                      % {"lag": null}                       % FAILED
             jq: 5 > .data.lag                 % {"data": null}                      % FAILED
             jq: .data.lost == 0               % {"data": null}                      % FAILED

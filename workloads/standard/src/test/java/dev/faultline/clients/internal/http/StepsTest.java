@@ -131,6 +131,24 @@ class StepsTest extends ScriptedClients {
     }
 
     @Test
+    void a_fetch_that_may_echo_its_key_needs_a_result() throws Exception {
+        open("set", Map.of("set", Map.of("add", "PUT /{value} {value}", "fetch", "GET /{value}")));
+        call("add", 7L, reply(201, "") + ScriptedServer.CLOSE);
+
+        assertThat(call("read", null, reply(200, "{\"key\": 7, \"content\": 7}"))
+                        .error())
+                .startsWith(TakesOperations.UNREAD_REPLY + "set.fetch: result: must name the field");
+    }
+
+    @Test
+    void a_body_of_ndjson_ends_with_a_newline() throws Exception {
+        open("probe", Map.of("headers", Map.of("content-type", "application/x-ndjson"), "probe", "POST / {}\n{}\n"));
+        call("probe", null, reply(200, ""));
+
+        assertThat(server.requests.get(0)).endsWith("{}\n{}\n");
+    }
+
+    @Test
     void a_loss_from_the_list_needs_no_fetch_and_other_rows_count_toward_the_total() throws Exception {
         open(
                 "set",
