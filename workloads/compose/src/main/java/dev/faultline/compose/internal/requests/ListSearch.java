@@ -76,8 +76,7 @@ record ListSearch(ReplaySession session, WriteVariation variation, Supplier<Long
             try {
                 return withPages(list, small);
             } catch (IllegalStateException e) {
-                progress.accept(
-                        "the list has a size but no pages, so that size must exceed the number of writes in a test");
+                session.requireRunning(); // Without pages, the user's own size may be large enough.
             }
         }
         return withPages(list, request -> request);
@@ -105,7 +104,8 @@ record ListSearch(ReplaySession session, WriteVariation variation, Supplier<Long
                                 "add a GET that returns one created thing by its ID"));
             }
         }
-        progress.accept("the list returned all " + written.size() + " new values without pages");
+        progress.accept("the list returned all " + written.size()
+                + " new values without pages; any limit must exceed a test's writes");
         return list;
     }
 

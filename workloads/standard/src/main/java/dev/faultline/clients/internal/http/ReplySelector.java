@@ -138,8 +138,9 @@ record ReplySelector(String text, List<Step> steps, Optional<JqFilter> filter, b
     private Optional<JsonNode> select(JsonNode document) throws UnusableReply {
         if (filter.isPresent()) {
             List<JsonNode> outputs = filter.get().apply(document);
+            // One null is a missing list, unless the filter iterates: then it is the only row, which lacks the field.
             boolean whole = outputs.size() == 1
-                    && (outputs.get(0).isArray() || outputs.get(0).isNull());
+                    && (outputs.get(0).isArray() || (outputs.get(0).isNull() && !text.contains("[]")));
             return outputs.size() > 1 || (isList && !whole)
                     ? Optional.of(new ArrayNode(JsonNodeFactory.instance, outputs))
                     : outputs.stream().findFirst();

@@ -132,6 +132,8 @@ class JqConditionTest {
             .[] | select(. > 2)  % []
             .[] | select(. > 1)  % [2]
             .[]                  % [1,2]
+            .[:1][] | null       % [null]
+            null                 % null
             map(select(. > 1))   % [2]
             """)
     void a_list_may_be_a_stream_or_an_array(String filter, String list) throws UnusableReply {
