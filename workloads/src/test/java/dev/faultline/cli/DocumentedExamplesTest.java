@@ -41,7 +41,10 @@ class DocumentedExamplesTest {
     }
 
     static Stream<String> classes() {
-        return examples("java").stream();
+        return Stream.concat(
+                examples("java").stream(),
+                Manual.blocks(Path.of("docs/start/spring-boot.md"), "java").stream()
+                        .limit(1));
     }
 
     /** The whole Compose files. The other YAML blocks are excerpts. */

@@ -77,7 +77,7 @@ public final class NightlyCommand implements Callable<Integer> {
     private static final int SECONDS_BETWEEN_WRITES = 30;
     private static final int FAILURES_MAX = 3;
 
-    @Parameters(paramLabel = "TEST", description = "As for run.")
+    @Parameters(paramLabel = "TEST", description = "Named tests, or their file.")
     List<String> selection = new ArrayList<>();
 
     @Option(

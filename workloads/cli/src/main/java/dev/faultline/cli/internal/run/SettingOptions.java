@@ -245,7 +245,7 @@ final class SettingOptions {
                         "The power failures of --crash-images: lose, torn, reorder or lose-strict. Default: ${DEFAULT-VALUE}."),
                 flag(
                         Setting.CAPTURE,
-                        "Captures each node's network traffic and keeps the newest 64 MiB as a pcap file. These"
+                        "Captures each node's network traffic and keeps at most 64 MiB as a pcap file. These"
                                 + " files may contain passwords, so they are left out when you download a run as a zip file."));
     }
 
