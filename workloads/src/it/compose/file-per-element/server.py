@@ -4,6 +4,7 @@ Its argument chooses a flaw. Two of them show only in a start that finds an unfi
   slow       that start takes very long
   refusing   reads fail after that start
   early      the directory is synced just after the reply
+  relinking  each add deletes the link of the first element, and then creates it again
   inodes     it starts only if its files have kept their inode numbers, which is no flaw
   outside    the files are not in the data directory
 """
@@ -33,6 +34,10 @@ def add(element: str) -> None:
     NEW.rename(ROOT / f"{element}.data")
     os.link(ROOT / f"{element}.data", ROOT / f"{element}.hard")
     os.symlink(f"{element}.hard", ROOT / f"{element}.element")
+    if MODE == "relinking":
+        first = min(ROOT.glob("*.element"))
+        first.unlink()
+        os.symlink(f"{first.stem}.hard", first)
     if MODE != "early":
         sync(ROOT)
 

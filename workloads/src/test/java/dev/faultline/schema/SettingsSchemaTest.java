@@ -152,6 +152,13 @@ class SettingsSchemaTest {
                         pattern.replaceAll("\\\\.|\\[.*?]|\\{[\\d,]+}", "").matches(".*[{}].*"));
     }
 
+    @Test
+    void every_reference_has_its_target() {
+        assertThat(Schema.ROOT.findValuesAsText("$ref"))
+                .isNotEmpty()
+                .noneMatch(reference -> Schema.ROOT.at(reference.substring(1)).isMissingNode());
+    }
+
     static List<Path> examples() throws IOException {
         List<Path> files = new ArrayList<>();
         for (String folder : List.of(

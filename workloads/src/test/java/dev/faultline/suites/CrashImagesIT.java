@@ -75,6 +75,13 @@ class CrashImagesIT {
 
     @Test
     @Tag("slow")
+    void a_loss_that_a_kill_causes_too_is_not_blamed_on_a_missing_sync() throws Exception {
+        assertThat(run("relinking", "--crash-shapes=lose", 1).failures().get(0).diagnosis())
+                .startsWith("a kill is enough, after the deletion of");
+    }
+
+    @Test
+    @Tag("slow")
     void a_store_that_cannot_start_on_a_copy_of_its_files_is_not_accused() throws Exception {
         assertThat(run("inodes", "--crash-shapes=lose", 2).doubts())
                 .anyMatch(doubt -> doubt.contains("has been replaced"));

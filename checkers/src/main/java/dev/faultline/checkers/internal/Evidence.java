@@ -76,13 +76,22 @@ public sealed interface Evidence {
      * @param level what the history is not, such as {@code serializable}
      * @param meaning what that level guarantees; may be empty
      * @param length the number of edges, of which a very long cycle lists only the first
+     * @param alike the last operations of a sample of all anomalies in the history; empty in a run of release 0.6
      */
-    record Cycle(String name, String summary, String level, String meaning, int length, List<Dependency> edges)
+    record Cycle(
+            String name,
+            String summary,
+            String level,
+            String meaning,
+            int length,
+            List<Dependency> edges,
+            List<Long> alike)
             implements Evidence {
         public static final int EDGES_MAX = 100;
 
         public Cycle {
             edges = List.copyOf(edges);
+            alike = alike == null ? List.of() : List.copyOf(alike);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * A counterexample to an isolation level. It explains one anomaly, usually the smallest, and counts the others.
@@ -29,10 +30,12 @@ record IsolationWitness(
         String name,
         AnomalyDescription told,
         Map<String, AnomalyDescription> examples,
-        Optional<Isolation> kept)
+        Optional<Isolation> kept,
+        List<Long> sample)
         implements Witness, TellsOrder, Evidence.Source {
     private static final int CITED_MAX = 20;
     private static final int EXAMPLES_MAX = 4;
+    private static final int SAMPLE_MAX = 30;
 
     static IsolationWitness of(
             Isolation level,
@@ -50,12 +53,33 @@ record IsolationWitness(
             }
         }
         return new IsolationWitness(
-                level.word(), level.meaning(), headline, new TreeMap<>(counts), shown.name(), example, examples, kept);
+                level.word(),
+                level.meaning(),
+                headline,
+                new TreeMap<>(counts),
+                shown.name(),
+                example,
+                examples,
+                kept,
+                sample(all));
+    }
+
+    /** One example cannot show whether anomalies come only with faults. */
+    private static List<Long> sample(List<Anomaly> all) {
+        int size = Math.min(SAMPLE_MAX, all.size());
+        return LongStream.range(0, size)
+                .mapToObj(i -> all.get((int) (i * all.size() / size)))
+                .filter(anomaly -> anomaly.size() <= CITED_MAX)
+                .flatMap(anomaly ->
+                        Evidence.ranks(anomaly.counterexample().get().operations()).stream()
+                                .max(Long::compare)
+                                .stream())
+                .toList();
     }
 
     /** Returns a copy with another name for the violated level. */
     IsolationWitness named(String other) {
-        return new IsolationWitness(other, meaning, headline, counts, name, told, examples, kept);
+        return new IsolationWitness(other, meaning, headline, counts, name, told, examples, kept, sample);
     }
 
     private static String withMeaning(String guarantee, String meaning) {
@@ -118,7 +142,7 @@ record IsolationWitness(
             if (!one.edges().isEmpty()) {
                 String summary = (cycles.isEmpty() && !headline.isEmpty() ? headline + "; " : "")
                         + one.shape().sentence();
-                cycles.add(new Evidence.Cycle(common, summary, level, meaning, one.length(), one.edges()));
+                cycles.add(new Evidence.Cycle(common, summary, level, meaning, one.length(), one.edges(), sample));
             }
         });
         return cycles;

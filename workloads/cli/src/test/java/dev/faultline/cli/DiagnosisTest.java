@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.harness.junit.ChaosRun;
+import dev.faultline.harness.report.stored.RoleSpan;
+import dev.faultline.harness.report.stored.RunReader;
+import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -108,6 +111,32 @@ class DiagnosisTest {
         assertThat(result.get("diagnosis").hasNonNull("suspect")).isFalse();
         assertThat(result.at("/diagnosis/clues/0/detail").asText())
                 .contains("singles out no fault", "before the first");
+    }
+
+    @Test
+    void repeated_tasks_lead_back_to_their_submission_and_a_leader_that_suspects_others_still_leads()
+            throws IOException {
+        JsonNode result = json(
+                ended(
+                        1,
+                        "run --json --system single-leader --workload tasks -o bug=task-done-twice --faults pause,partition,kill --targets one,minority --rate 50 --time-limit 30 --seed 1"));
+
+        assertThat(result.at("/diagnosis/suspect").asText()).isEqualTo("F2");
+        assertThat(result.at("/diagnosis/incident/request/0").asText()).contains("submit");
+        assertThat(RoleSpan.of(RunReader.read(new RunFolder(folder.resolve("latest"))), "n3"))
+                .last()
+                .extracting(RoleSpan::role)
+                .isEqualTo("leader");
+    }
+
+    @Test
+    void cycles_before_the_only_fault_clear_it() throws IOException {
+        JsonNode result = json(
+                ended(
+                        1,
+                        "run --json --system single-leader --workload append -o bug=reads-not-compared --time-limit 9 --fault-hold 4s --faults partition --seed 1"));
+
+        assertThat(result.at("/diagnosis/clues/0/detail").asText()).contains("before any fault");
     }
 
     @Test

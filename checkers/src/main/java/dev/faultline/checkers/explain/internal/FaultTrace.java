@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * probability s^n. That is evidence, but only a rerun without the fault is proof.
  */
 public final class FaultTrace {
-    public static final FaultTrace NONE = new FaultTrace(List.of(), List.of(), List.of(), op -> 0);
+    public static final FaultTrace NONE = new FaultTrace(List.of(), List.of(), List.of(), op -> 0, op -> 0);
 
     private static final long NEAR_NANOS = 1_000_000_000L;
 
@@ -45,6 +45,7 @@ public final class FaultTrace {
     private final List<PictureOperation> affected;
     private final List<PictureOperation> peers;
     private final ToLongFunction<PictureOperation> seenAt;
+    private final ToLongFunction<PictureOperation> rightAt;
     private final long firstFault;
 
     /** For each node, the sorted times at which its unaffected peers succeeded. */
@@ -59,7 +60,9 @@ public final class FaultTrace {
             List<Fault> all,
             List<PictureOperation> affected,
             List<PictureOperation> peers,
-            ToLongFunction<PictureOperation> seenAt) {
+            ToLongFunction<PictureOperation> seenAt,
+            ToLongFunction<PictureOperation> rightAt) {
+        this.rightAt = rightAt;
         this.faults = all.stream().filter(Fault::proved).toList();
         this.firstFault = all.stream().mapToLong(Fault::from).min().orElse(Long.MAX_VALUE);
         this.affected = affected;
@@ -91,6 +94,15 @@ public final class FaultTrace {
     /** @param seenAt by when an affected operation's violation had happened */
     public static FaultTrace of(
             ViolationContext scene, Collection<Long> invocations, ToLongFunction<PictureOperation> seenAt) {
+        return of(scene, invocations, seenAt, PictureOperation::from);
+    }
+
+    /** @param rightAt when an affected operation's value was last seen to be right; the only fault since then touches it too */
+    public static FaultTrace of(
+            ViolationContext scene,
+            Collection<Long> invocations,
+            ToLongFunction<PictureOperation> seenAt,
+            ToLongFunction<PictureOperation> rightAt) {
         List<PictureOperation> affected = invocations.stream()
                 .sorted()
                 .distinct()
@@ -103,12 +115,22 @@ public final class FaultTrace {
                 scene.faults(),
                 affected,
                 scene.select(op -> functions.contains(op.function()) && (op.isOk() || outcomes.contains(op.outcome()))),
-                seenAt);
+                seenAt,
+                rightAt);
     }
 
     private boolean touches(Fault fault, PictureOperation op) {
         return fault.from() <= seenAt.applyAsLong(op)
-                && (isNear(fault, op) || leadsUpTo(fault, op) || followsFrom(fault, op));
+                && (isNear(fault, op)
+                        || leadsUpTo(fault, op)
+                        || followsFrom(fault, op)
+                        || isOnlyOneSinceRight(fault, op));
+    }
+
+    private boolean isOnlyOneSinceRight(Fault fault, PictureOperation op) {
+        long since = rightAt.applyAsLong(op);
+        Predicate<Fault> between = one -> one.to() >= since && one.from() <= op.to();
+        return between.test(fault) && faults.stream().filter(between).count() == 1;
     }
 
     private static boolean isNear(Fault fault, PictureOperation op) {

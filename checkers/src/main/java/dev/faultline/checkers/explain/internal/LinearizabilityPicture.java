@@ -68,7 +68,10 @@ public final class LinearizabilityPicture {
         // The counterexample may hold a later write than the one that replaced the value.
         Optional<PictureOperation> newer = replacement(op -> core.isEmpty() || !isRead(op) || core.contains(op.id()));
         LaneBuilder lanes = new LaneBuilder(scene);
-        String headline = newer.isPresent() ? stale(lanes, newer.get()) : impossible(lanes, others, deadEnd);
+        String headline = newer.isPresent()
+                ? stale(lanes, newer.get())
+                : CounterSteps.add(scene, lanes, earlier, badOp, subject)
+                        .orElseGet(() -> impossible(lanes, others, deadEnd));
         String caption = others.size() < STEPS_MAX || newer.isPresent()
                 ? "Operations"
                 : "The last " + STEPS_MAX + " of " + count(others.size() + 1) + " operations";

@@ -44,7 +44,12 @@ final class ReplicaPicture {
                 .mapToLong(write -> scene.get(write.operation()).from())
                 .min()
                 .orElse(0);
-        lanes.soleFaultStep(since, Long.MAX_VALUE);
+        if (scene.trace().suspects().isEmpty()) {
+            lanes.soleFaultStep(since, Long.MAX_VALUE);
+        } else {
+            lanes.suspectStep(
+                    scene.trace().affected().stream().map(PictureOperation::id).toList());
+        }
         String subject = diverged.key().isEmpty() ? "" : " for key " + PictureTextFormat.cut(diverged.key(), 40);
         String headline = "The replicas did not converge" + subject + ": " + results.get(0) + ", but "
                 + results.get(results.size() - 1) + ".";

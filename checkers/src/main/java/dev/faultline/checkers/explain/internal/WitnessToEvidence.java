@@ -121,6 +121,6 @@ public final class WitnessToEvidence {
         String summary = "each of " + arrows.size() + " operations must come before the next";
         return edges.isEmpty()
                 ? List.of()
-                : List.of(new Evidence.Cycle("dependency cycle", summary, level, "", arrows.size(), edges));
+                : List.of(new Evidence.Cycle("dependency cycle", summary, level, "", arrows.size(), edges, List.of()));
     }
 }

@@ -78,4 +78,12 @@ class FaultTraceTest {
 
         assertThat(blamed).isLessThan(25);
     }
+
+    @ParameterizedTest
+    @CsvSource({"20000, 1", "1000, 0", "40000, 0"})
+    void the_only_fault_since_a_value_was_right_touches_its_late_read(long rightAtMillis, int touched) {
+        FaultTrace trace = FaultTrace.of(SCENE, List.of(50_000L), PictureOperation::to, op -> rightAtMillis * MS);
+
+        assertThat(trace.touchedBy(any -> true)).isEqualTo(touched);
+    }
 }

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A picture's steps say what the history and the run show, and no more. */
@@ -276,5 +277,19 @@ class PictureSelectorTest {
                         .get(0)))
                 .contains("2 writes were acknowledged")
                 .noneMatch(title -> title.contains("n1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, An add was applied twice", "1, A read missed acknowledged adds"})
+    void a_wrong_counter_is_compared_with_its_adds(long value, String headline) {
+        call(1, 0, "add", 2L, 2L);
+        call(2, 10, "read", null, value);
+        nodes.add(new ViolationContext.Node("n1", List.of()));
+
+        assertThat(new LinearizabilityPicture(scene(), null, 2)
+                        .of(List.of(), "", List.of())
+                        .headline())
+                .startsWith(headline)
+                .endsWith(" 2.");
     }
 }

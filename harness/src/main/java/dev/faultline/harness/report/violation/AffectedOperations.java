@@ -4,6 +4,7 @@ import dev.faultline.checkers.explain.internal.FaultTrace;
 import dev.faultline.checkers.explain.internal.PictureOperation;
 import dev.faultline.checkers.explain.internal.PictureSelector;
 import dev.faultline.checkers.explain.internal.ViolationContext;
+import dev.faultline.checkers.history.Outcome;
 import dev.faultline.checkers.internal.Evidence;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.ReportInput;
@@ -16,7 +17,7 @@ import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.EvidenceFile;
 import dev.faultline.harness.store.internal.Symptoms;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the operations that a run's first violation affected. For a wrong value, that is its write rather than the read that shows it. */
 final class AffectedOperations {
@@ -45,21 +48,17 @@ final class AffectedOperations {
                 ViolatingCalls.calls(run).stream().map(run.calls()::index).toList();
         List<Cited> cited = violations.get(0).cited();
         if (cited.isEmpty()) {
-            return FaultTrace.of(scene, culprits, PictureOperation::to);
+            Map<Long, Long> rightAt = previousSuccesses(run, Set.copyOf(culprits));
+            return FaultTrace.of(scene, culprits, PictureOperation::to, op -> rightAt.getOrDefault(op.id(), op.from()));
         }
         List<Evidence> evidence = run.optionalFile(EvidenceFile::in, EvidenceFile.class)
                 .map(EvidenceFile::evidence)
                 .orElse(List.of());
-        if (evidence.stream().limit(1).anyMatch(Evidence.Cycle.class::isInstance)) {
-            // The transactions of a cycle run together, so they count as one incident, which ends with the last of
-            // them.
+        if (!evidence.isEmpty() && evidence.get(0) instanceof Evidence.Cycle cycle) {
+            // The transactions of a cycle count as one incident, which happens in the last of them.
+            Stream<Long> last = PictureSelector.affected(scene, cycle).max(Long::compare).stream();
             return FaultTrace.of(
-                    scene,
-                    PictureSelector.affected(scene, evidence.get(0))
-                            .max(Comparator.comparingLong(id -> end(run, id)))
-                            .stream()
-                            .toList(),
-                    PictureOperation::to);
+                    scene, Stream.concat(last, cycle.alike().stream()).toList(), PictureOperation::to);
         }
         List<Long> writes = evidence.stream()
                 .limit(1)
@@ -73,6 +72,20 @@ final class AffectedOperations {
                         .max()
                         .orElseThrow();
         return FaultTrace.of(scene, writes.isEmpty() ? culprits : writes, op -> Math.max(seen, op.to()));
+    }
+
+    /** For each of these invocations, when the previous successful operation on its key began. */
+    private static Map<Long, Long> previousSuccesses(ReportInput run, Set<Long> invocations) {
+        Map<@Nullable Object, Long> byKey = new HashMap<>();
+        Map<Long, Long> previous = new HashMap<>();
+        for (int i = 0; i < run.calls().size(); i++) {
+            Call call = run.calls().at(i);
+            Long earlier = call.outcome() == Outcome.OK ? byKey.put(call.key(), call.invokedAt()) : null;
+            if (earlier != null && invocations.contains(call.index())) {
+                previous.put(call.index(), earlier);
+            }
+        }
+        return previous;
     }
 
     private static long end(ReportInput run, long invocation) {
