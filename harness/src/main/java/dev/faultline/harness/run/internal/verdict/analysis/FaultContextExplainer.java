@@ -53,10 +53,11 @@ final class FaultContextExplainer {
             }
         }
         // A fault can destroy or repeat what was acknowledged before it, so a quiet time says nothing about such a
-        // write.
+        // write. It is only named to account for the rest, after the sentences about those that met a fault.
         boolean readLater = witness.cited().stream().anyMatch(one -> one.culprit() && !one.wrong())
                 || WitnessToEvidence.of(witness).stream().anyMatch(Evidence.Duplicated.class::isInstance);
-        if (!readLater) {
+        boolean someMetFaults = lines.size() > witness.story().size();
+        if (!readLater || someMetFaults) {
             undisturbed().ifPresent(lines::add);
         }
         return lines;
