@@ -154,7 +154,9 @@ public final class CallPointDriver implements RunParticipant, SearchDriver {
                                 topology, topology.entryAmong(nodes).get(0)),
                 field.timeout(IDLE_TIME),
                 test.recoveryTime(),
-                test.settings().find(Setting.TIME_LIMIT),
+                test.settings()
+                        .find(Setting.TIME_LIMIT)
+                        .filter(any -> test.settings().has(Setting.TIME_LIMIT)),
                 attached);
     }
 
