@@ -7,6 +7,7 @@ import dev.faultline.harness.time.Dice;
 import dev.faultline.hunt.internal.HuntScope.AllowedFault;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -36,7 +37,8 @@ record FaultMix(
         List<AllowedFault> own = style.faults(scope);
         List<String> targets = scope.targets();
         FaultMix mix = switch (style) {
-            case NO_FAULTS -> new FaultMix(List.of(), targets, Duration.ZERO, Duration.ZERO, 1, ROUND);
+            case LINKS -> onLinks(turn, scope, dice);
+            case NO_FAULTS, CALL_POINTS -> new FaultMix(List.of(), targets, Duration.ZERO, Duration.ZERO, 1, ROUND);
             case CRASHES -> crashes(own, turn, scope, dice);
             case CRASH_IMAGES, CRASH_POINTS, TRIGGERS, AGED -> provoking(own, scope, dice);
             case FAILOVER -> failover(own, turn, targets, lessons.failoverHold(), dice);
@@ -80,6 +82,19 @@ record FaultMix(
                 words,
                 turn < own.size() || dice.below(2) == 0 ? narrowed(targets, "all") : targets,
                 millis(100, 500, dice),
+                millis(1000, 2000, dice),
+                1,
+                CRASH_ROUND);
+    }
+
+    /** The rounds take turns, so that every link gets its faults. */
+    private static FaultMix onLinks(int turn, HuntScope scope, Dice dice) {
+        List<String> words = new ArrayList<>(TierRoundPlanner.linkFaults(scope));
+        Collections.rotate(words, -turn * KINDS_MAX);
+        return new FaultMix(
+                words.stream().limit(KINDS_MAX).toList(),
+                scope.targets(),
+                millis(2000, 3000, dice),
                 millis(1000, 2000, dice),
                 1,
                 CRASH_ROUND);

@@ -56,7 +56,9 @@ public final class HuntConsoleText {
 
     static String settings(RoundResult round) {
         String faults = counts(round.faultsProved(), Long::longValue);
-        return String.format(Locale.ROOT, "%d clients at %.0f op/s", round.clients(), round.rate())
+        return (round.style().equals(InjectionStyle.CALL_POINTS.word())
+                        ? "single operations"
+                        : String.format(Locale.ROOT, "%d clients at %.0f op/s", round.clients(), round.rate()))
                 + (faults.isEmpty() ? "" : " · " + faults);
     }
 

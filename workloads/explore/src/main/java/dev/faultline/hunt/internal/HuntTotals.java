@@ -1,11 +1,14 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
+import dev.faultline.harness.store.internal.CallPointsRecord;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Tally;
 import dev.faultline.hunt.internal.HuntScope.AllowedFault;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +40,7 @@ public final class HuntTotals {
     private @Nullable RoundResult suspicious;
     private int missedFailovers;
 
-    /** The inconclusive rounds whose only trial left a node down, or that ruled out crash images. */
+    /** The inconclusive rounds whose only trial left a node down, that ruled out crash images, or that tried only some calls. */
     private int excused;
 
     public HuntTotals(HuntScope scope, ResumedHunt continuation) {
@@ -70,7 +73,12 @@ public final class HuntTotals {
         }
         seen.pointSearch().ifPresent(pointSearch -> pairs.add(result, pointSearch, false));
         images.add(result);
-        excused += (result.leftNodeDown() || result.rulesOutImages()) && !result.isConclusive() ? 1 : 0;
+        excused += (result.leftNodeDown()
+                                || result.rulesOutImages()
+                                || result.style().equals(InjectionStyle.CALL_POINTS.word()))
+                        && !result.isConclusive()
+                ? 1
+                : 0;
         aged |= seen.createdFilesUndisturbed();
         agingFailed |= result.style().equals(InjectionStyle.AGED.word())
                 && !seen.points().isEmpty()
@@ -113,6 +121,20 @@ public final class HuntTotals {
                     ? List.of(HuntScope.Reach.word(TrapEffect.LOSE_STRICT))
                     : List.of();
             return new Finding(round, shown, strict, 1, true, null, diagnosis.get());
+        }
+        Optional<CallPointsRecord.Violation> atCalls = Optional.ofNullable(round.run())
+                .flatMap(run -> CallPointsRecord.read(new RunFolder(Path.of(run))))
+                .map(CallPointsRecord::violation);
+        if (atCalls.isPresent()) {
+            CallPointsRecord.Suspect guilty = atCalls.get().guilty();
+            return new Finding(
+                    round,
+                    shown,
+                    optional,
+                    atCalls.get().reruns().size(),
+                    guilty != null,
+                    null,
+                    guilty == null ? null : "the trap '" + guilty.trap() + "' alone causes it");
         }
         Optional<CulpritTrapSearch> search = pairs.searchOf(round);
         int attempt = search.map(one -> round.number() - one.origin.number()).orElse(0);

@@ -7,6 +7,8 @@ import java.util.Locale;
 
 /** How a round injects its faults. A hunt first tries the styles in this order. */
 enum InjectionStyle {
+    /** A call-point search. {@link TierRoundPlanner} gives these a share of the time. */
+    CALL_POINTS(1),
     /** A recorded load, and a start on each of its crash images. {@link CrashImageRoundPlanner} gives these a share of the time. */
     CRASH_IMAGES(1),
 
@@ -18,6 +20,8 @@ enum InjectionStyle {
     FAILOVER(3),
     /** No faults and many clients: these find races between clients. */
     NO_FAULTS(1),
+    /** On the links between tiers: lost replies, and kills of a caller whose callee is paused. */
+    LINKS(3),
     /** Maintenance actions, while other faults come and go. */
     MAINTENANCE(2),
     /** A random subset of the kinds of fault, one fault at a time. */
@@ -46,7 +50,7 @@ enum InjectionStyle {
 
     /** Whether such rounds get a share of the time instead of turns. No other round is planned while one runs. */
     boolean hasOwnBudget() {
-        return this == CRASH_IMAGES || this == CRASH_POINTS;
+        return this == CALL_POINTS || this == CRASH_IMAGES || this == CRASH_POINTS;
     }
 
     /** Its share of the rounds relative to other styles; 0 if the allowed faults do not make such a round. */
@@ -55,6 +59,8 @@ enum InjectionStyle {
         int kinds = faults(scope).size();
         boolean realTime = scope.reach().realTime();
         return switch (this) {
+            case CALL_POINTS -> TierRoundPlanner.hasTiers(scope) ? weight : 0;
+            case LINKS -> TierRoundPlanner.linkFaults(scope).isEmpty() ? 0 : weight;
             case CRASH_IMAGES -> scope.reach().imageShapes().isEmpty() ? 0 : weight;
             case CRASH_POINTS -> !realTime || scope.reach().traps().isEmpty() || !mayHitAny(scope) ? 0 : weight;
             case TRIGGERS ->
@@ -95,7 +101,7 @@ enum InjectionStyle {
                         || fault.lasts();
             case FAILOVER ->
                 fault.kind().blocksLinks() || effect == ProcessEffect.KILLED || effect == ProcessEffect.PAUSED;
-            case NO_FAULTS -> false;
+            case NO_FAULTS, CALL_POINTS, LINKS -> false;
             case MAINTENANCE -> fault.maintenance();
             case MIX, OVERLAP, GUIDED -> true;
         };

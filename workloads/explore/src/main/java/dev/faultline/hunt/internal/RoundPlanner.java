@@ -67,6 +67,7 @@ final class RoundPlanner {
     private final Map<Pair, Integer> pairTurns = new HashMap<>();
     private final Map<String, GuidedSearch> searches = new HashMap<>();
     private final Set<String> used = new HashSet<>();
+    private final TierRoundPlanner tiers;
     final CrashImageRoundPlanner images;
     CrashPointRoundPlanner pointSearches;
     private boolean imagesRuledOut;
@@ -113,6 +114,7 @@ final class RoundPlanner {
         this.checks = scope.checks().stream()
                 .sorted(Comparator.comparingInt(check -> isMain(check) ? MAIN.indexOf(check.name()) : MAIN.size()))
                 .toList();
+        this.tiers = new TierRoundPlanner(scope, checks, budget);
         this.images = new CrashImageRoundPlanner(scope, budget);
         this.pointSearches = new CrashPointRoundPlanner(
                 scope,
@@ -129,6 +131,9 @@ final class RoundPlanner {
     }
 
     void learn(RoundResult result) {
+        if (result.style().equals(InjectionStyle.CALL_POINTS.word())) {
+            return; // Single operations say nothing about the load that the system can take.
+        }
         lessons.learn(result);
         // A hunt cannot pass until each workload has had a conclusive round, so one mishap must not use up its turn.
         if (reported.add(result.workload()) && !result.isConclusive()) {
@@ -142,6 +147,10 @@ final class RoundPlanner {
     /** @param left what remains of the budget */
     Round next(Duration left) {
         planned++;
+        Optional<Round> atCalls = tiers.next(tests.common(), left).flatMap(this::atCalls);
+        if (atCalls.isPresent()) {
+            return atCalls.get();
+        }
         boolean maySearch = scope.nodeCounts().get(0) == 1 || planned > ROUNDS_BEFORE_SEARCH;
         return images.next(tests.common(), left)
                 .filter(any -> !imagesRuledOut)
@@ -152,6 +161,21 @@ final class RoundPlanner {
                                 .map(plan -> ofStorage(InjectionStyle.CRASH_POINTS, plan))
                         : Optional.empty())
                 .orElseGet(() -> ordinary(left));
+    }
+
+    /** Empty if the provider or the user's own load rules a search out. The hunt then lists the style as not covered. */
+    private Optional<Round> atCalls(CrashPointRoundPlanner.Plan plan) {
+        try {
+            Test test = tests.of(
+                    plan.check().name(),
+                    plan.settings(),
+                    Map.of(),
+                    new Seed(seed.fork("round").fork(planned).dice().below(SEEDS)));
+            return Optional.of(new Round(planned, InjectionStyle.CALL_POINTS, test, RunWatch.NOBODY, Map.of()));
+        } catch (IllegalArgumentException e) {
+            LOG.info("the hunt searches no call points: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** All crash-point searches have the same variables, so that the points of one census apply to the others. */

@@ -14,6 +14,7 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.CallPointsRecord;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.RestartCounts;
 import dev.faultline.harness.store.internal.Symptoms;
@@ -126,7 +127,13 @@ public record RoundResult(
                 proved(faults.faults(), scope),
                 unknown && !faults.faults().isEmpty() && ok < outcome.operations() / 2,
                 checked && round.awaitsFailover() && missedFailover(faults, folder, test),
-                (unknown || !symptoms.isEmpty()) && ok > 0 && isSuspicious(faults, verdict, observed.pointSearch()),
+                (unknown || !symptoms.isEmpty())
+                        && ok > 0
+                        && (isSuspicious(faults, verdict, observed.pointSearch())
+                                || (unknown
+                                        && CallPointsRecord.read(folder)
+                                                .map(CallPointsRecord::violation)
+                                                .isPresent())),
                 outcome.command(),
                 null,
                 symptoms,

@@ -2,13 +2,17 @@ package dev.faultline.hunt.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.image.Systems;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.search.Draft;
 import dev.faultline.sweep.Outcome;
@@ -79,6 +83,54 @@ class RoundPlannerTest {
 
     private static Duration time(List<List<String>> rounds, int round, String option) {
         return Amounts.duration(option, values(rounds, option).get(round));
+    }
+
+    private static HuntScope inTiers(String... faults) {
+        Topology tiers = new Topology(
+                List.of(),
+                List.of(
+                        new Topology.Group("api", List.of("n1"), 1, List.of("db"), false),
+                        new Topology.Group("db", List.of("n2"), 1, List.of(), false)),
+                List.of());
+        SystemUnderTest system = (SystemUnderTest) java.lang.reflect.Proxy.newProxyInstance(
+                Hunts.class.getClassLoader(),
+                new Class<?>[] {SystemUnderTest.class, Registers.Offered.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("topology") ? tiers : method.invoke(SCOPE.system(), arguments));
+        return Hunts.inRealTime(
+                new HuntScope(
+                        system,
+                        SCOPE.checks(),
+                        Stream.of(faults)
+                                .map(word -> new HuntScope.AllowedFault(
+                                        word, Faults.named(word.split("@", 2)[0]), false, true))
+                                .toList(),
+                        SCOPE.targets(),
+                        List.of(2),
+                        List.of(),
+                        SCOPE.reach()),
+                false);
+    }
+
+    @Test
+    void a_hunt_on_tiers_begins_at_every_call_and_later_hits_each_link() {
+        List<List<String>> rounds = plan(inTiers("kill", "pause", "connection"), 1);
+
+        assertThat(rounds.subList(0, 3))
+                .allSatisfy(
+                        round -> assertThat(round).contains("race every-call", "reset every-call", "kill every-call"));
+        assertThat(values(rounds, "--faults")).contains("connection:lost-reply@api/db,pause@db+kill@api");
+    }
+
+    @Test
+    void a_hunt_on_tiers_stays_within_the_allowed_faults() {
+        HuntScope scope = inTiers("kill@api", "pause");
+
+        assertThat(plan(scope, 1, 1).get(0))
+                .containsSequence("--targets", "api")
+                .contains("kill every-call")
+                .doesNotContain("reset every-call");
+        assertThat(TierRoundPlanner.linkFaults(scope)).isEmpty();
     }
 
     @Test
