@@ -128,7 +128,9 @@ public final class EffectRecorder implements RunParticipant {
                 ? Math.max(began + POLL.toNanos(), healedAt.isPresent() ? healedAt.getAsLong() + wait.toNanos() : began)
                 : began;
         if (!wait.isZero()) {
-            progress.note("watching the effects for up to " + wait.toSeconds() + " s (--recovery-time)");
+            progress.note("watching the values in "
+                    + lists.stream().map(EffectList::name).collect(Collectors.joining(", ")) + " for up to "
+                    + wait.toSeconds() + " s (--recovery-time)");
         }
         while (!stopped.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
             long now = clock.nanos();
