@@ -169,7 +169,7 @@ class BadArgumentsTest {
                     bench simulation --repeat 3            | --repeat: applies only to bench checkers; remove it
                     bench simulation --only nonsense       | --only: no case has all of "nonsense" in its name
                     bench                                  | WHAT
-                    bench disks                            | WHAT: no benchmark "disks". (checkers, faults, growth, harness, http, simulation)
+                    bench disks                            | WHAT: no benchmark "disks". (calls, checkers, faults, growth, harness, http, simulation)
                     bench growth --operations 99           | --operations: must be 100 to 100000, not 99
                     bench growth --grid                    | --grid: applies only to bench checkers; remove it
                     bench checkers --operations 100        | --operations: applies only to bench growth; remove it

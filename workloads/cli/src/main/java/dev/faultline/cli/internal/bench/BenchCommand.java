@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Spec;
             "The faults benchmark injects kills and partitions into containers back to back, each kind for"
                     + " --time-limit. It prints how long it takes to inject a fault, to prove that it took effect,"
                     + " and to heal it. It takes --system.",
+            "The calls benchmark tries races and resets at every call of --system, a service with the workload set. It prints their rate, and the latency that the relay adds.",
             "The checkers and growth benchmarks exit with 1 if a verdict is wrong."
         },
         mixinStandardHelpOptions = true,
@@ -62,13 +64,15 @@ public final class BenchCommand implements Callable<Integer> {
         SIMULATION,
         HARNESS,
         HTTP,
-        FAULTS;
+        FAULTS,
+        CALLS;
 
         boolean takes(String option) {
             return switch (this) {
                 case CHECKERS -> !option.equals("--operations") && !option.equals("--system");
                 case GROWTH ->
                     List.of("--only", "--time-limit", "--json", "--operations").contains(option);
+                case CALLS -> option.equals("--system");
                 case SIMULATION -> option.equals("--only");
                 case HARNESS, HTTP -> option.equals("--time-limit");
                 case FAULTS -> option.equals("--time-limit") || option.equals("--system");
@@ -78,7 +82,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "WHAT",
-            description = "The benchmark: checkers, growth, simulation, harness, http or faults.")
+            description = "The benchmark: checkers, growth, simulation, harness, http, faults or calls.")
     String what = "";
 
     @Option(
@@ -146,7 +150,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--system",
             paramLabel = "NAME|FILE",
             defaultValue = "etcd",
-            description = "For the faults benchmark, the system under test. Default: ${DEFAULT-VALUE}.")
+            description = "For faults and calls, the system under test. Default: ${DEFAULT-VALUE}.")
     String system = "etcd";
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also writes the measurements to this file.")
@@ -179,19 +183,7 @@ public final class BenchCommand implements Callable<Integer> {
                 "WHAT",
                 "benchmark",
                 what,
-                Map.of(
-                        "checkers",
-                        Benchmark.CHECKERS,
-                        "growth",
-                        Benchmark.GROWTH,
-                        "simulation",
-                        Benchmark.SIMULATION,
-                        "harness",
-                        Benchmark.HARNESS,
-                        "http",
-                        Benchmark.HTTP,
-                        "faults",
-                        Benchmark.FAULTS));
+                Words.byName(List.of(Benchmark.values()), each -> each.name().toLowerCase(Locale.ROOT)));
         requireOnly(benchmark);
         Duration limit = Amounts.positive("--time-limit", timeLimit);
         if (benchmark == Benchmark.HARNESS) {
@@ -202,6 +194,9 @@ public final class BenchCommand implements Callable<Integer> {
         }
         if (benchmark == Benchmark.FAULTS) {
             return new BenchFaultOverhead(system, limit).run();
+        }
+        if (benchmark == Benchmark.CALLS) {
+            return new BenchCallPoints(system).run();
         }
         if (benchmark == Benchmark.SIMULATION) {
             return new BenchSimulation().run(matching(SimulationCase.table(), SimulationCase::name));
