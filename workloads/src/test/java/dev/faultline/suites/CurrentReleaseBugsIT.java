@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class CurrentReleaseBugsIT {
     private static final Pattern ENTRY = Pattern.compile(
-            "(?ms)^### ([^\n]+).*?^workloads/published-bugs/build-image (\\S+) (\\S+)\n([^\n]*?)\\./faultline ([^\n]+)");
+            "(?ms)^### ([^\n]+).*?^workloads/published-bugs/build-image (?!jobs )(\\S+) (\\S+)\n([^\n]*?)\\./faultline ([^\n]+)");
 
     /**
      * A command that depends on timing may pass, and then runs again, up to {@code tries} times in all.
