@@ -40,7 +40,7 @@ final class CommandPasswordFinder {
                     option("curl", "--oauth2-bearer\\s++" + LITERAL),
                     "(?<!\\S)(?:-[a-zA-Z]*H|--headers?)[\\s=]*+(?:\\\\?\"" + HEADER + "(.+?)\\\\?\"|'" + HEADER
                             + "([^'\\n]+)'|" + HEADER + WORD + ")",
-                    "(?i)authorization[\"']?: *[\"']?" + SCHEME + "([\\w.~+/=-]+)",
+                    "(?i)authorization[\"']?[:=] *[\"']?" + SCHEME + "([\\w.~+/=-]+)",
                     "(?i)sentinel\\s+auth-pass[ \\t]+\\S+[ \\t]+" + WORD,
                     "(?i)(?:[\"']|\\\\n|(?:set|echo|sentinel) )(?:requirepass|masterauth|sentinel-pass) +" + WORD,
                     "(?i)(?:password|identified(?: with \\w+)? by)\\s+'([^'\\n]+)'",
@@ -54,6 +54,11 @@ final class CommandPasswordFinder {
                             + "(\\S{1,500})@(?:(?:tcp[46]?|unix)?\\(|/|(?!sha\\d+:)[\\w.-]+:\\d{2,5}\\b)",
                     "(?i)(?:jdbc:oracle:\\w+:|\\bsqlplus +(?:-\\w+ +){0,5})[\\w#]+/" + LITERAL + "(?:" + QUOTED
                             + "|([^\\s@]+))@",
+                    // Oracle without JDBC, libpq, Kafka's JAAS, and MinIO's client
+                    "^\\w+/" + LITERAL + "([^\\s@]+)@(?://)?[\\w.-]+:\\d+/",
+                    "\\b(?:host|dbname|user)=\\S+ +password=" + LITERAL + "([^\\s\"';]+)",
+                    "(?<=\\s)user_[\\w.-]+=\\\\?\"([^\"\\\\]+)\\\\?\"(?=\\s*(?:;|user_))",
+                    "\\bmc (?:alias set|config host add) +\\S+ +https?://\\S+ +\\S+ +" + LITERAL + WORD,
                     // StackExchange.Redis, and Azure's shared access signatures
                     "(?i),password=" + LITERAL + "([^,\\s\"']+)",
                     "[?&]sig=([\\w%+/=]{16,})",

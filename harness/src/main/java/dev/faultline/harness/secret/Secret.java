@@ -21,8 +21,8 @@ public record Secret(String name, String value, boolean anywhere) {
     public static final int LENGTH_MIN = 6;
 
     private static final Pattern NAME = Pattern.compile(
-            "(?i)password|secret|token|(?<!public[_.-]?)key|passwd|passphrase|requirepass|masterauth|(?:^|[_.-])pass$|[_.-]pwd$"
-                    + "|(?:cli|sst|neo4j)[_-]auth$|erlang_cookie|^(?:x-auth|(?:x-|proxy-)?authorization|cookie)$");
+            "(?i)password|secret|token|(?<!public[_.-]?)key|passwd|passphrase|requirepass|masterauth|(?:^|[_.-]|db|smtp|admin|root)pass$|[_.-]pwd$"
+                    + "|(?:cli|sst|neo4j|basic)[_-]auth$|erlang_cookie|^(?:x-auth|(?:x-|proxy-)?authorization|cookie)$");
     private static final Pattern WHOLE_URL = Pattern.compile("(?:[\\w.-]+=)?[\\w:+.-]+://.*");
 
     /** A port and a path are no password, although a path may contain an at sign. */
