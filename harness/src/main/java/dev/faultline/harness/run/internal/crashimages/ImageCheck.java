@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Starts the server on an image, reads, and runs the workload's checker.
@@ -67,7 +68,7 @@ record ImageCheck(
     }
 
     /**
-     * @param lostWrite the first acknowledged write that is missing; empty if none is known
+     * @param lostWrite the acknowledged writes that are missing; empty if none is known
      * @param second whether it comes from the further writes or the second start
      */
     record Result(Kind kind, String summary, String lostWrite, boolean second, List<String> log) {
@@ -213,8 +214,7 @@ record ImageCheck(
         return witness.cited().stream()
                 .filter(one -> one.culprit() && !one.wrong())
                 .map(one -> one.operation().call())
-                .findFirst()
-                .orElse("");
+                .collect(Collectors.joining(", "));
     }
 
     /** An image's history has invented process numbers and read times, so a register's summary names the values instead. */

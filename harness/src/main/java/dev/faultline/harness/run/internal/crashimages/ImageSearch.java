@@ -106,6 +106,9 @@ final class ImageSearch {
                 return;
             }
             check(candidate);
+            if (failures.size() == FAILURES_MAX) {
+                doubt("the check ended after " + FAILURES_MAX + " different failures, so there may be more");
+            }
             long now = clock.nanos();
             if (failures.size() == failuresMax
                     || doubts.size() == FAILURES_MAX

@@ -27,9 +27,10 @@ class ImageCheckTest {
     }
 
     @Test
-    void two_failures_are_alike_only_if_they_lose_the_same_write() {
+    void two_failures_are_alike_only_if_they_lose_the_same_writes() {
         assertThat(lostWrite(5, List.of(2L)))
-                .isEqualTo(lostWrite(9, List.of()))
+                .isEqualTo(lostWrite(9, List.of(2L)))
+                .isNotEqualTo(lostWrite(9, List.of()))
                 .isNotEqualTo(lostWrite(5, List.of(1L)));
         assertThat(lostWrite(5, List.of(1L, 2L, 3L))).isEmpty();
     }
