@@ -132,7 +132,10 @@ class SimulatedRunTest {
         });
         assertThat(verdict.findings().get(0).verdict()).as(verdict.toString()).isEqualTo("valid");
         // With the lost answers and the refused values, a fifth of the writes end in errors.
-        assertThat(verdict.causes()).extracting(VerdictRecord.Reason::code).containsExactly("unhealthy-start");
+        assertThat(verdict.causes())
+                .as(verdict.sentence())
+                .extracting(VerdictRecord.Reason::code)
+                .containsExactly("unhealthy-start");
     }
 
     @Test

@@ -121,7 +121,12 @@ final class CellReplies {
 
     /** Whether its errors are too many to be chance. */
     boolean keepsFailing() {
-        return errorsInARow >= FEW || (seemsFlaky() && afterAnswers.shareAtMost() < 1 - tolerated);
+        return errorsInARow >= FEW || isFlaky();
+    }
+
+    /** Whether its errors clearly exceed the tolerated share. */
+    boolean isFlaky() {
+        return seemsFlaky() && afterAnswers.shareAtMost() < 1 - tolerated;
     }
 
     /** The largest time if the latest request succeeded, and the cell does not seem flaky. */

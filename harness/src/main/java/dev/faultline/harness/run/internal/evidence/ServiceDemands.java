@@ -141,6 +141,13 @@ final class ServiceDemands {
                 expect(column, serving.size() == 2 && period.phase != Phase.START ? serving.subList(0, 1) : serving);
             }
         }
+        if (period.phase == Phase.START) {
+            // A share of errors that a node had all along is no failure to recover. The limits of the start apply to
+            // it.
+            servers.forEach((column, nodes) ->
+                    period.nodes(column, CellReplies::isFlaky).forEach(nodes::remove));
+            servers.values().removeIf(Set::isEmpty);
+        }
         served.forEach(silent::remove);
     }
 
