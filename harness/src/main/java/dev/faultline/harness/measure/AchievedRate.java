@@ -50,7 +50,7 @@ final class AchievedRate {
             return null;
         }
         AchievedRate delivery = new AchievedRate(calls, time, conditions);
-        long quietFrom = conditions.from();
+        long quietFrom = Math.max(conditions.from(), conditions.rampEnd());
         for (int i = 0; i < faults.size(); i++) {
             delivery.add(quietFrom, faults.get(i).injectStart());
             FaultFigures fault = figures.get(i);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param loadPerProcessor the load average of the machine that ran clients and nodes, divided by its processors; 0 when unknown
  * @param routed whether clients move between nodes. A node may then get no operations at all, so recovery is measured for
  *     all clients together
+ * @param rampEnd the moment from which all clients could send, in nanoseconds
  * @param offer null for a closed loop at a constant rate
  */
 public record Conditions(
@@ -34,6 +35,7 @@ public record Conditions(
         Function<Operation, @Nullable String> level,
         double loadPerProcessor,
         boolean routed,
+        long rampEnd,
         @Nullable OfferedLoad offer) {
     /** For a history that comes without its test. */
     public static final Conditions UNKNOWN =
@@ -48,12 +50,12 @@ public record Conditions(
             Duration slowAfter,
             Function<Operation, @Nullable String> level,
             double loadPerProcessor) {
-        this(clients, rate, from, limit, slowAfter, level, loadPerProcessor, false, null);
+        this(clients, rate, from, limit, slowAfter, level, loadPerProcessor, false, 0, null);
     }
 
     /** The same run with this offer of load. */
     public Conditions with(@Nullable OfferedLoad offered) {
-        return new Conditions(clients, rate, from, limit, slowAfter, level, loadPerProcessor, routed, offered);
+        return new Conditions(clients, rate, from, limit, slowAfter, level, loadPerProcessor, routed, rampEnd, offered);
     }
 
     boolean isOpenLoop() {

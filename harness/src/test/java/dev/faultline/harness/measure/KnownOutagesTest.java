@@ -13,6 +13,7 @@ import dev.faultline.harness.store.MetricsRecord;
 import dev.faultline.harness.store.RateFigures;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -273,6 +274,27 @@ class KnownOutagesTest {
     void idle_clients_point_to_the_workload() {
         assertThat(new KnownService(REFUSES).requested(1000).measured().rate().cause())
                 .isEqualTo("workload");
+    }
+
+    @Test
+    void load_that_the_warm_up_held_back_is_no_shortfall() {
+        KnownService slowStart = new KnownService(Failing.HANGS_FOR_15_S).down(0, 15_000);
+        LongFunction<RateFigures> afterRamp = end -> slowStart
+                .measured(new Conditions(
+                        6,
+                        200,
+                        0,
+                        Duration.ofMillis(KnownService.LIMIT).toNanos(),
+                        Duration.ofSeconds(1),
+                        operation -> null,
+                        0,
+                        false,
+                        end,
+                        null))
+                .rate();
+
+        assertThat(afterRamp.apply(0).warning()).contains("of the requested load");
+        assertThat(afterRamp.apply(Duration.ofSeconds(16).toNanos()).warning()).isNull();
     }
 
     @Test

@@ -160,6 +160,7 @@ public final class CalibratedLoad {
         if (!ramp.isSettled()) {
             return;
         }
+        rampEnd = now;
         boolean lowered = level.rate() < plan.given.rate();
         if (plan.independent && !recentLatencies.isEmpty()) {
             rateRequired = (lowered ? KEPT_WITH_ROOM : KEPT_WITHOUT_ROOM) * Math.min(rate(), possibleRate());
@@ -196,7 +197,7 @@ public final class CalibratedLoad {
      * @param timeoutOfBaseline whether the given timeout was measured by an earlier run
      */
     public TestRecord addTo(TestRecord test, boolean timeoutOfBaseline) {
-        return new MeasuredSettings(plan.limitsClients, plan.derives.timeout() || timeoutOfBaseline)
+        return new MeasuredSettings(plan.limitsClients, plan.derives.timeout() || timeoutOfBaseline, rampEnd)
                 .addTo(test, rate(), clients(), ramp.level().timeout());
     }
 }

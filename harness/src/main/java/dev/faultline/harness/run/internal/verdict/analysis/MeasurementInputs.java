@@ -11,6 +11,7 @@ import dev.faultline.harness.store.NodeMetric;
 import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.MeasuredSettings;
 import dev.faultline.harness.store.internal.DroppedRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,7 @@ public final class MeasurementInputs {
                 levels.mixed().isEmpty() ? operation -> null : levels.of(),
                 loadPerProcessor(test, samples, limit),
                 routed,
+                MeasuredSettings.of(test).rampNanos(),
                 null);
     }
 
