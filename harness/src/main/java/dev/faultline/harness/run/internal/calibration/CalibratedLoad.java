@@ -92,8 +92,9 @@ public final class CalibratedLoad {
                 : context;
     }
 
+    /** The ramp sends them too, so that it measures the load that the system will get. */
     boolean sendsPairs() {
-        return ramp.isSettled() && clients() < plan.threads && !ramp.failsOverlaps();
+        return clients() < plan.threads && !ramp.failsOverlaps();
     }
 
     /** Whether the system serves, and is still being measured. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The load against servers whose capacity is known by construction. */
 class CalibratedLoadTest {
@@ -98,14 +99,16 @@ class CalibratedLoadTest {
         assertThat(server.sentBetween(server.settledAt, 20)).allMatch(request -> request.error() == null);
     }
 
-    @Test
-    void a_system_that_refuses_overlapping_requests_gets_only_a_few_of_them() throws Exception {
+    @ParameterizedTest
+    @ValueSource(doubles = {0.5, 1, 2, 5, 50})
+    void a_system_that_refuses_overlapping_requests_gets_only_a_few_of_them(double millis) throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
-            QueueingServer server = new QueueingServer(1, 1, 5, seed);
+            QueueingServer server = new QueueingServer(1, 1, millis, seed);
             server.refusal = () -> server.busyWorkers() > 0 ? "HTTP 503 please retry" : null;
-            server.run(60);
+            int end = 20 + (int) Math.max(10, 8 * millis);
+            server.run(end);
 
-            List<QueueingServer.Request> sent = server.sentBetween(20, 60);
+            List<QueueingServer.Request> sent = server.sentBetween(20, end);
             assertThat(sent)
                     .as("%s", server.lines)
                     .filteredOn(request -> request.error() != null)
