@@ -2,17 +2,26 @@ package dev.faultline.harness.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.harness.client.Registers;
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.generator.Generator;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.Judge;
 import dev.faultline.harness.run.TestBuilder;
-import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.ClaimRecord.State;
+import dev.faultline.harness.store.ClaimRecord;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What the verdict says about the table. The first kill of n1 is planned from 3 s to 8 s, and client t talks to node t mod 3. */
@@ -77,6 +86,72 @@ class EvidenceTableTest extends RunsWithRefusedWrites {
                 .singleElement()
                 .asString()
                 .contains("succeeded on n2 ");
+    }
+
+    @Test
+    void outages_of_two_nodes_in_turn_do_not_add_up() throws Exception {
+        Writes inTurn = new Writes(
+                0,
+                0,
+                write -> refused(1, 8, 24).refused().test(write)
+                        || refused(2, 20, 36).refused().test(write));
+
+        VerdictRecord verdict = run(inTurn, EvidenceTableTest::kills, 1);
+
+        assertValid(verdict);
+        assertThat(claim(verdict, "recovery").state()).isEqualTo(State.SHOWN);
+    }
+
+    @Test
+    void expected_refusals_for_a_whole_recovery_time_are_an_outage() throws Exception {
+        Workload<Registers> soldOut = new ExpectingRefusals(refused(0, 8, 40));
+
+        assertThat(claim(run(soldOut, EvidenceTableTest::kills, 1), "recovery").problems())
+                .singleElement()
+                .asString()
+                .startsWith("after F1, no request succeeded");
+    }
+
+    @Test
+    void a_fixed_hold_of_just_the_recovery_time_needs_a_write() throws Exception {
+        Writes readOnly = new Writes(write -> after(3, write) && !after(23.35, write));
+
+        assertThat(run(readOnly, test -> kills(test).faultHold(Duration.ofSeconds(20)).timeLimit(Duration.ofSeconds(30)), 1)
+                        .sentence())
+                .contains("only reads succeeded during F1");
+    }
+
+    /** Its refusals are answers. */
+    private record ExpectingRefusals(Writes writes) implements Workload<Registers> {
+        @Override
+        public boolean runsOn(SystemUnderTest system) {
+            return true;
+        }
+
+        @Override
+        public Registers open(SystemUnderTest system, Node node, Options options, Duration timeout) throws Exception {
+            return writes.open(system, node, options, timeout);
+        }
+
+        @Override
+        public Generator operations(Shape shape, Options options) {
+            return writes.operations(shape, options);
+        }
+
+        @Override
+        public Completion apply(Registers registers, Invocation call) {
+            return writes.apply(registers, call);
+        }
+
+        @Override
+        public Set<String> answers() {
+            return Set.of(writes.error());
+        }
+
+        @Override
+        public Checker checker(Options options) {
+            return writes.checker(options);
+        }
     }
 
     @Test

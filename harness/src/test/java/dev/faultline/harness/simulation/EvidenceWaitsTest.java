@@ -124,7 +124,8 @@ class EvidenceWaitsTest extends RunsWithRefusedWrites {
         assertValid(verdict);
         assertThat(verdict.sentence()).containsPattern("the longest wait for a failover prolonged F1 by (9|10)\\.");
         assertThat(faults()).hasSize(2);
-        assertThat(faults().get(0).healStart()).isBetween(18 * SECOND, 19 * SECOND);
+        assertThat(faults().get(0).healStart()).isBetween(18 * SECOND, 20 * SECOND); // Each node needs three successes.
+        assertThat(verdict.notChecked()).noneMatch(phrase -> phrase.startsWith("failover"));
         assertThat(faults().get(0).timing().drift()).isEmpty();
         assertThat(LoadWaitsRecord.read(folder).extendedTo()).isBetween(29 * SECOND, 31 * SECOND);
     }
@@ -135,7 +136,8 @@ class EvidenceWaitsTest extends RunsWithRefusedWrites {
                 run(new Writes(write -> after(8, write) && !after(25, write)), EvidenceWaitsTest::kills, 1);
         assertValid(verdict);
         assertThat(verdict.sentence()).contains("the longest wait for a recovery postponed F2");
-        assertThat(faults().get(1).injectStart()).isBetween(25 * SECOND, 26 * SECOND);
+        assertThat(faults().get(1).injectStart()).isBetween(25 * SECOND, 27 * SECOND);
+        assertThat(verdict.notChecked()).noneMatch(phrase -> phrase.startsWith("recovery"));
 
         assertCause(
                 run(new Writes(write -> after(8, write) && !after(34, write)), EvidenceWaitsTest::kills, 1),

@@ -91,7 +91,7 @@ public final class EvidenceWaits {
 
     /** By fault, what its quorum had served at its heal. Faults that left no quorum are missing. */
     public Map<String, Failover> failovers() {
-        return Collections.unmodifiableMap(failovers);
+        return table == null ? Collections.unmodifiableMap(failovers) : table.failovers();
     }
 
     /** Notes that the clients send nothing more, so that no wait could succeed. */
@@ -197,12 +197,8 @@ public final class EvidenceWaits {
 
     /** A system that has not come back from a loss of its quorum may need every node for that, and cannot fail over. */
     private boolean servesAgain(String next, long now) {
-        Service service = load.service(lastHeal);
         long waited = clock.delay(now) - clock.waited();
-        boolean down = table != null
-                ? table.awaits(now, waited)
-                : service == Service.NOTHING || (service == Service.ONLY_READS && rules.declaresFailover());
-        gaveUp |= waited >= rules.limit().toNanos();
+        boolean down = table == null ? awaitsFirstSuccess(waited) : table.awaits(now, waited);
         boolean waits = down && rules.postpones() && active.isEmpty() && !loadEnded && !gaveUp;
         if (decisions.decide("next fault waits", now, waits)) {
             clock.stop(now);
@@ -216,19 +212,14 @@ public final class EvidenceWaits {
         List<String> quorum = records.quorumOf(window);
         long waited = clock.delay(now) - clock.waited();
         if (!quorum.isEmpty() && window.error == null) {
-            Service service = load.service(quorum, since(now));
-            boolean seen = isSeen(service);
-            boolean overdue = now - since(now) >= rules.limit().toNanos();
-            boolean hopeless = loadEnded || (service == Service.NO_WRITE_SENT && waited >= SEND_NANOS);
-            boolean lacks = table == null ? !seen && !overdue && !hopeless : !loadEnded && table.awaits(now, waited);
+            boolean lacks = !loadEnded
+                    && (table == null ? awaitsFirstSuccess(quorum, now, waited) : table.awaits(now, waited));
             if (decisions.decide("heal waits", now, lacks && prolongs(window))) {
                 clock.stop(now);
                 return false;
             }
-            Failover outcome = seen ? Failover.SEEN : overdue && !loadEnded ? missed(service) : Failover.UNTESTED;
-            gaveUp |= outcome.isMissed();
-            if (outcome != Failover.UNTESTED || needsWrite()) {
-                failovers.put(window.planned.name(), outcome);
+            if (table == null) {
+                noteFailover(window, quorum, now);
             }
         }
         Long injected = window.injectEnd;
@@ -243,6 +234,33 @@ public final class EvidenceWaits {
         window.prolonged = waited;
         resume(now, window.planned.name(), false);
         return true;
+    }
+
+    /** The wait of releases 0.5 and 0.6 between two faults. */
+    private boolean awaitsFirstSuccess(long waited) {
+        gaveUp |= waited >= rules.limit().toNanos();
+        Service service = load.service(lastHeal);
+        return service == Service.NOTHING || (service == Service.ONLY_READS && rules.declaresFailover());
+    }
+
+    /** The wait of those releases before a heal. */
+    private boolean awaitsFirstSuccess(List<String> quorum, long now, long waited) {
+        Service service = load.service(quorum, since(now));
+        return !isSeen(service) && !isOverdue(now) && (service != Service.NO_WRITE_SENT || waited < SEND_NANOS);
+    }
+
+    private void noteFailover(FaultState window, List<String> quorum, long now) {
+        Service service = load.service(quorum, since(now));
+        Failover outcome =
+                isSeen(service) ? Failover.SEEN : isOverdue(now) && !loadEnded ? missed(service) : Failover.UNTESTED;
+        gaveUp |= outcome.isMissed();
+        if (outcome != Failover.UNTESTED || needsWrite()) {
+            failovers.put(window.planned.name(), outcome);
+        }
+    }
+
+    private boolean isOverdue(long now) {
+        return now - since(now) >= rules.limit().toNanos();
     }
 
     /** The time at which the set of active faults last changed. */

@@ -17,6 +17,7 @@ import dev.faultline.harness.store.internal.EvidenceTableRecord.Period;
 import dev.faultline.harness.store.internal.EvidenceTableRecord.Phase;
 import dev.faultline.harness.store.internal.EvidenceTableRecord.Result;
 import dev.faultline.harness.store.internal.LoadWaitsRecord.Attempts;
+import dev.faultline.harness.store.internal.LoadWaitsRecord.Failover;
 import dev.faultline.harness.store.internal.UnknownNodePlaceholder;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,12 +84,14 @@ public final class EvidenceTable {
     private final Map<Integer, Request> open = new HashMap<>();
     private final Map<Column, Attempts> contests = new HashMap<>();
     private final List<Period> periods = new ArrayList<>();
+    private final Map<String, Failover> failovers = new LinkedHashMap<>();
 
     /** The nodes that no fault has hit or cut off since the system last served without one. */
     private final Set<String> undisturbed = new HashSet<>();
 
     private PeriodCells period;
     private List<Demand> demands = List.of();
+    private boolean needsWrite;
     private boolean closed;
     private boolean stored;
     private boolean failed;
@@ -235,15 +239,25 @@ public final class EvidenceTable {
                     && inTime
                     && ((settings.needsState && !stored) || (!settings.overloads() && (lacks || forNodes || falters)));
         }
-        boolean onlyAnswers = waitedNanos < settings.limitNanos
-                && demands.stream()
-                        .map(Demand::column)
-                        .anyMatch(column -> column.isSum()
-                                && !period.hasSuccess(column)
-                                && (!column.writes()
-                                        || !period.nodes(column, any -> true).isEmpty()));
+        if (overdue == null && waitedNanos >= settings.limitNanos) {
+            overdue = withoutSuccess().orElse(null);
+        }
+        return (lacks || withoutSuccess().isPresent()) && overdue == null;
+    }
 
-        return (lacks || onlyAnswers) && overdue == null;
+    /** A sum that has had no success in the whole period. Answers such as "sold out" leave no cell failing, but show no service. */
+    private Optional<Shortfall> withoutSuccess() {
+        boolean writes = needsWrite && !period.nodes(Column.WRITES, any -> true).isEmpty();
+        Column column = writes && period.hasSuccess(Column.ALL) ? Column.WRITES : Column.ALL;
+        return demands.isEmpty() || period.hasSuccess(column)
+                ? Optional.empty()
+                : Optional.of(new Shortfall(
+                        column,
+                        period.nodes(column, any -> true),
+                        period.from,
+                        now,
+                        true,
+                        "no " + column.name() + " succeeded"));
     }
 
     /** An outage that begins during a wait gets its whole recovery time too. Failures that may be chance never use that up. */
@@ -295,6 +309,7 @@ public final class EvidenceTable {
     public synchronized void healed(List<String> names, long time) {
         begin(Phase.HEALED, names, time, node -> true);
         demands = service.afterHeal(harmedNodes);
+        needsWrite = settings.declaresFailover || state != null;
     }
 
     /** Begins a period in which these faults are in effect, and leave this quorum. */
@@ -305,6 +320,7 @@ public final class EvidenceTable {
             undisturbed.addAll(quorum);
         }
         demands = service.during(faults, quorum, harmedNodes, undisturbed.containsAll(quorum));
+        needsWrite = service.callsForFailover(faults);
         undisturbed.retainAll(quorum);
         faults.forEach(fault -> fault.targets().forEach(undisturbed::remove));
         List<String> down = unfinished == null ? List.of() : unfinished.failing();
@@ -340,6 +356,9 @@ public final class EvidenceTable {
         }
         closed = true;
         now = open.isEmpty() ? now : Math.max(now, time);
+        if (period.phase == Phase.FAULT && !demands.isEmpty()) {
+            endFailover(time);
+        }
         boolean waitedInVain = overdue != null;
         Shortfall found = shortfall().orElse(null);
         Result result = result(found, time, last, waitedInVain);
@@ -364,6 +383,30 @@ public final class EvidenceTable {
                     result == Result.EXEMPT ? "" : observation(found),
                     detailed ? period.record(now) : List.of()));
         }
+    }
+
+    /** A quorum without any success is late even if its requests were too rare to prove an outage of the whole recovery time. */
+    private void endFailover(long time) {
+        Shortfall unserved = withoutSuccess().orElse(null);
+        long loaded = Math.min(time, now + PeriodCells.RECENT_NANOS) - period.from;
+        if (overdue == null && loaded >= settings.limitNanos) {
+            overdue = unserved;
+        }
+        boolean seen = unserved == null && (!needsWrite || period.hasSuccess(Column.WRITES));
+        period.faults.forEach(fault -> failovers.merge(
+                fault,
+                seen ? Failover.SEEN : Failover.UNTESTED,
+                (earlier, latest) -> earlier.isMissed() ? earlier : latest));
+        if (unserved != null && overdue != null) {
+            failovers.put(
+                    period.faults.get(period.faults.size() - 1),
+                    unserved.column().writes() ? Failover.ONLY_READS : Failover.NO_SUCCESS);
+        }
+    }
+
+    /** By fault, what its quorum had served at its heal. Faults that left no quorum are missing. */
+    public synchronized Map<String, Failover> failovers() {
+        return new LinkedHashMap<>(failovers);
     }
 
     private Result result(@Nullable Shortfall found, long time, boolean last, boolean waitedInVain) {

@@ -242,7 +242,9 @@ final class PeriodCells {
                 since = state(column, node, now) == State.EMPTY ? Math.max(since, cell.lastSuccess) : since;
             } else if (oldest >= from && oldest < now - hangNanos) {
                 until = now; // An older request may have been lost in the previous fault, which proves nothing.
-            } else if (cell.keepsFailing() || cell.isStuck(contests.getOrDefault(column, Attempts.NONE))) {
+            } else if (cell.keepsFailing()
+                    || cell.isReturning()
+                    || cell.isStuck(contests.getOrDefault(column, Attempts.NONE))) {
                 until = Math.max(until, cell.lastMiss);
             }
         }

@@ -52,11 +52,7 @@ final class ServiceDemands {
         if (quorum.isEmpty() || settings.safetyOnly()) {
             return List.of();
         }
-        // A fault that only degrades nodes, such as a slow link, calls for no failover and may hit the whole quorum.
-        boolean failover = settings.declaresFailover()
-                && faults.stream()
-                        .anyMatch(fault ->
-                                !fault.stopped().isEmpty() || !fault.cut().isEmpty());
+        boolean failover = callsForFailover(faults);
         boolean everyNode = settled
                 && faults.size() == 1
                 && removesNodes(faults.get(0), quorum)
@@ -68,6 +64,14 @@ final class ServiceDemands {
         return asBefore(
                 column -> (everyNode || column.isSum()) && (failover || !column.writes()),
                 everyNode ? harmed + lost : Integer.MAX_VALUE);
+    }
+
+    /** A fault that only degrades nodes, such as a slow link, calls for no failover and may hit the whole quorum. */
+    boolean callsForFailover(List<Fault> faults) {
+        return settings.declaresFailover()
+                && faults.stream()
+                        .anyMatch(fault ->
+                                !fault.stopped().isEmpty() || !fault.cut().isEmpty());
     }
 
     /** After a partial partition, a node of the quorum may rightly follow a leader that it cannot reach. */

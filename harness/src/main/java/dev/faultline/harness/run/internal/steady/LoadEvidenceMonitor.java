@@ -16,7 +16,10 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the clients' requests for the evidence that faults wait for. It runs on the scheduler's thread. */
+/**
+ * Follows the clients' requests for the steady state, and for the {@link Service} that ends a wait in a run of release 0.5 or 0.6. It runs
+ * on the scheduler's thread.
+ */
 public final class LoadEvidenceMonitor {
 
     /** A follower may never let its clients connect, so the first fault waits only this long for them. */

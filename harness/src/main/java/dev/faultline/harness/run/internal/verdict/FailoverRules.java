@@ -44,8 +44,11 @@ final class FailoverRules {
                         + NameListFormat.some(names) + ")"));
     }
 
-    /** The next fault may cure such an outage, so the end of the run need not show it. */
+    /** Before the table of evidence, only the length of a wait showed an outage that the next fault cured. */
     static List<RuleResult> servedBetweenFaults(StoredRun run) {
+        if (run.behavior().usesEvidenceTable()) {
+            return List.of();
+        }
         double limit = run.test().recoveryTimeSeconds();
         return run.load().waits().stream()
                 .filter(wait -> wait.fault() != null && wait.before() && wait.nanos() >= Math.round(limit * 1e9))
