@@ -52,13 +52,14 @@ sealed interface FailureCriterion {
         @Override
         public boolean isShownBy(VerdictRecord other) {
             List<String> causes = ShrinkableCauses.of(other);
-            // A small run cannot be expected to meet every rare condition.
+            // A small run cannot be expected to meet every rare condition, or to store something before a kill.
             return other.kind() == VerdictKind.UNKNOWN
                     && causes.contains(cause)
                     && causes.stream()
                             .allMatch(code -> all.contains(code)
                                     || ShrinkableCauses.isStall(code)
-                                    || code.equals("check-never-held"));
+                                    || code.equals("check-never-held")
+                                    || code.equals("no-evidence"));
         }
 
         @Override

@@ -6,6 +6,7 @@ import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.sim.GridCase.Begin;
@@ -26,12 +27,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CrossedStateTest {
     @ParameterizedTest
     @CsvSource({
-        "early.json, 2000, unknown, no kill could have shown a loss",
-        "late.json, 12000, invalid, ''",
-        "shrunk.json, 2000, valid, ''"
+        "early.json, false, 2000, unknown, no kill could have shown a loss",
+        "late.json, false, 12000, invalid, ''",
+        "shrunk.json, false, 2000, unknown, no kill could have shown a loss",
+        "shrunk.json, true, 2000, valid, ''"
     })
     void a_kill_before_the_first_write_shows_nothing(
-            String name, int atMillis, String expected, String reason, @TempDir Path folder) throws Exception {
+            String name, boolean inShrunkRun, int atMillis, String expected, String reason, @TempDir Path folder)
+            throws Exception {
+        if (inShrunkRun) {
+            Files.createFile(ShrinkOrigin.file(new RunFolder(folder)));
+        }
         GridService service = GridService.of(new GridCase(
                 1,
                 Who.ALL,

@@ -19,9 +19,6 @@ import java.util.stream.Collectors;
  * @param needsState whether stored state must cross the kills
  */
 public record EvidenceTableRecord(List<Period> periods, List<String> silent, boolean standbys, boolean needsState) {
-    /** The file name of a schedule that shrinking has left. Its kills may come before any write. */
-    public static final String SHRUNK_SCHEDULE = "shrunk.json";
-
     public EvidenceTableRecord {
         if (periods == null || periods.isEmpty() || silent == null) {
             throw new IllegalArgumentException("the table needs periods and silent");

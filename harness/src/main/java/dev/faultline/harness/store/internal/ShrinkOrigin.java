@@ -5,6 +5,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -14,12 +15,19 @@ import java.util.Objects;
  * @param run its directory, relative to that of the shrunk run
  */
 public record ShrinkOrigin(String run, int faults, long operations) {
+    private static final String FILE = "shrunk-from.json";
+
     public ShrinkOrigin {
         Objects.requireNonNull(run, "run is missing");
     }
 
     public static Path file(RunFolder shrunk) {
-        return shrunk.path().resolve("shrunk-from.json");
+        return shrunk.path().resolve(FILE);
+    }
+
+    /** Whether a file lies in the directory of a shrunk run. */
+    public static boolean isBeside(Path file) {
+        return Files.exists(file.resolveSibling(FILE));
     }
 
     /** The size of a run that lies at this relative path. */

@@ -3,12 +3,11 @@ package dev.faultline.replay.internal;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.asked.ScriptedWorkload;
 import dev.faultline.harness.run.internal.settings.Setting;
-import dev.faultline.harness.store.internal.EvidenceTableRecord;
 
 /** Recognizes the tests that shrinking leaves. */
 public final class ShrunkTestDetector {
     /** The name of the schedule if the workload still generates the operations. The name {@code asked.json} would turn off the rules on outages. */
-    public static final String SCHEDULE = EvidenceTableRecord.SHRUNK_SCHEDULE;
+    public static final String SCHEDULE = "shrunk.json";
 
     private ShrunkTestDetector() {}
 

@@ -14,7 +14,7 @@ import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.routing.RoutingMode;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
-import dev.faultline.harness.store.internal.EvidenceTableRecord;
+import dev.faultline.harness.store.internal.ShrinkOrigin;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.Sharded;
 import java.util.List;
@@ -83,9 +83,10 @@ record LoadWaitPolicy(Test test, Cluster cluster) {
         int spares = entry.map(group -> group.nodes().size() - group.quorum())
                 .orElseGet(() -> nodes.size()
                         - test.system().quorum(nodes.size(), test.workload().name(), test.options()));
+        // Shrinking may have moved a kill ahead of the first write.
         boolean shrunk = test.settings()
                 .find(Setting.SCHEDULE)
-                .filter(file -> file.endsWith(EvidenceTableRecord.SHRUNK_SCHEDULE))
+                .filter(ShrinkOrigin::isBeside)
                 .isPresent();
         // A simulated program declares its leader by reporting one.
         BooleanSupplier hasLeader = () -> test.system() instanceof HasLeader led
