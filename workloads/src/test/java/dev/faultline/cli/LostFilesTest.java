@@ -21,7 +21,7 @@ class LostFilesTest {
 
         try (Stream<Path> files = Files.walk(run)) {
             assertThat(files.filter(Files::isRegularFile).toList())
-                    .contains(run.resolve("load.json"))
+                    .contains(run.resolve("load.json"), run.resolve("periods.json"), run.resolve("diagnosis.json"))
                     .allSatisfy(file -> assertThat(exitCodesWithout(run, file)).isSubsetOf(2, 254));
         }
     }
@@ -30,10 +30,9 @@ class LostFilesTest {
     void a_valid_run_needs_its_record_but_not_what_is_derived_from_it() throws IOException {
         Path run = run(0, 0);
 
-        assertThat(List.of("load.json", "inventory.json", "history.edn", "node logs/n2/lock-step.log"))
-                .allSatisfy(file -> assertThat(
-                                exitCodesWithout(run, run.resolve(file)).get(0))
-                        .isIn(2, 254));
+        assertThat(List.of("load.json", "periods.json", "inventory.json", "history.edn", "node logs/n2/lock-step.log"))
+                .allSatisfy(file ->
+                        assertThat(exitCodesWithout(run, run.resolve(file))).isSubsetOf(2, 254));
         assertThat(exitCodesWithout(run, run.resolve("metrics.json"))).containsOnly(0);
     }
 
