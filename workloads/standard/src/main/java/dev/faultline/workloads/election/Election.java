@@ -26,6 +26,7 @@ import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All clients take part in one election, each with a session. The leader assigns tasks to the clients whose sessions
@@ -140,5 +141,16 @@ public final class Election implements Workload<ElectionClient>, CarriesState {
     @Override
     public List<String> notChecked(Options options) {
         return options.number("stall-after") == 0 ? List.of("leaders that stall (--option stall-after=2)") : List.of();
+    }
+
+    /** Only a plan, whose argument is a list, must last. Sessions may expire in any fault. */
+    @Override
+    public @Nullable Object stored(@Nullable Object argument) {
+        return argument instanceof List<?> ? WHOLE : null;
+    }
+
+    @Override
+    public @Nullable Object observed(dev.faultline.checkers.history.Operation call, boolean writes) {
+        return call.isOk() && !writes ? WHOLE : null;
     }
 }

@@ -3,6 +3,7 @@ package dev.faultline.workloads.lock;
 import static dev.faultline.harness.generator.Generators.concurrentKeys;
 import static dev.faultline.harness.generator.Generators.eachThread;
 import static dev.faultline.harness.generator.Generators.once;
+import static dev.faultline.harness.generator.Generators.phases;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.internal.ChainedChecker;
@@ -103,13 +104,14 @@ public final class Lock implements Workload<LockClient>, CarriesState {
                 contenders(shape, options), Long::toString, lock -> eachThread(LockHolderGenerator.of(settings)));
     }
 
-    /** Every client reads the resource of its lock. */
+    /** Every client reads the resource of its lock. Then each node must grant one of the {@link UnusedLocks}. */
     @Override
     public Generator finalOperations(Shape shape, Options options) {
         List<String> locks = IntStream.range(0, shape.clients() / contenders(shape, options))
                 .mapToObj(Integer::toString)
                 .toList();
-        return concurrentKeys(contenders(shape, options), locks, lock -> eachThread(once(READ)));
+        Generator reads = concurrentKeys(contenders(shape, options), locks, lock -> eachThread(once(READ)));
+        return ReleaseBehavior.of(options).usesEvidenceTable() ? phases(reads, UnusedLocks.acquires(shape)) : reads;
     }
 
     /** How many clients share a lock. On a single node they form pairs, since a client cannot compete with itself. */
@@ -152,6 +154,7 @@ public final class Lock implements Workload<LockClient>, CarriesState {
                 .filter(call -> call.function().equals("release"))
                 .forEach(release -> releases.putIfAbsent(release.argument(), release.invokedRank()));
         var grants = new ArrayList<>(history.ok("acquire"));
+        grants.removeIf(UnusedLocks::isRequestedBy);
         grants.sort(Comparator.comparingInt(grant -> grant.completedRank()));
         Map<@Nullable Object, Integer> latest = new HashMap<>();
         int early = 0;
@@ -181,5 +184,10 @@ public final class Lock implements Workload<LockClient>, CarriesState {
     @Override
     public Duration longestRefusal(Options options) {
         return lease(options).multipliedBy(3);
+    }
+
+    @Override
+    public Optional<String> groundlessRefusals(History history) {
+        return UnusedLocks.refusals(history);
     }
 }

@@ -174,6 +174,9 @@ public final class Views implements Workload<Memberships> {
 
     @Override
     public List<String> notChecked(Options options) {
-        return changes(options) ? List.of() : List.of("changes of membership (--option changes=yes)");
+        return List.of(
+                changes(options)
+                        ? "lost changes that a later one hides (--workload membership checks the data)"
+                        : "changes of membership (--option changes=yes)");
     }
 }

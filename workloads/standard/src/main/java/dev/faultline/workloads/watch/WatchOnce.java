@@ -8,6 +8,7 @@ import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.OneTimeWatches;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.CarriesState;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Completion;
@@ -18,10 +19,11 @@ import dev.faultline.harness.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Half of the clients write a few keys. The others read those keys, and set a one-time watch with each read. */
 @NeedsClient(OneTimeWatches.Offered.class)
-public final class WatchOnce implements Workload<OneTimeWatches> {
+public final class WatchOnce implements Workload<OneTimeWatches>, CarriesState {
     private static final int KEYS = 5;
 
     @Override
@@ -86,5 +88,16 @@ public final class WatchOnce implements Workload<OneTimeWatches> {
     @Override
     public Checker checker(Options options) {
         return new OneTimeWatchChecker();
+    }
+
+    @Override
+    public @Nullable Object stored(@Nullable Object key) {
+        return key;
+    }
+
+    /** The next write of a lost key repeats a version. A read shows nothing, because its session may be new. */
+    @Override
+    public @Nullable Object observed(dev.faultline.checkers.history.Operation call, boolean writes) {
+        return call.isOk() && writes ? call.argument() : null;
     }
 }

@@ -111,6 +111,7 @@ enum Claim {
                         Rule.required(AvailabilityRules::recovered),
                         Rule.required(AvailabilityRules::servedAfterFaults),
                         ServiceAfterFaultsRule::check),
+                EvidenceTableRules::refusalsHadReasons,
                 OwnLoadRules::servedAgain,
                 AvailabilityRules::regainedRate,
                 ApplicationActivityRules::usedTheContainersAgain,

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.harness.client.internal.CarriesState;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.store.internal.EvidenceTableRecord.Period;
@@ -80,6 +81,15 @@ final class EvidenceTableRules {
 
     private static String quote(Period period) {
         return TerminalSanitizer.line(period.title() + ", " + period.observation());
+    }
+
+    /** The table takes a refusal for service while another client's write may explain it. Only the workload knows whether it does. */
+    static List<RuleResult> refusalsHadReasons(StoredRun run) {
+        return run.workload() instanceof CarriesState state
+                ? RuleResult.doubts(
+                        Cause.OUTAGE_AFTER_FAULTS,
+                        state.groundlessRefusals(run.window().history()).stream())
+                : List.of();
     }
 
     static List<RuleResult> everyNodeServed(StoredRun run) {

@@ -1,0 +1,91 @@
+package dev.faultline.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.run.internal.executor.TestExecutor;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.time.Clock;
+import dev.faultline.harness.time.Seed;
+import dev.faultline.sim.ForgetfulStore.Flaw;
+import dev.faultline.workloads.election.Election;
+import dev.faultline.workloads.lock.Lock;
+import dev.faultline.workloads.membership.Views;
+import dev.faultline.workloads.txn.LongFork;
+import dev.faultline.workloads.watch.WatchOnce;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The workloads that are not in the grid either notice a store that a kill empties, or say that they do not look for it. */
+class ForgetfulStoreTest {
+    private static final Map<String, Workload<?>> WORKLOADS = Map.of(
+            "election", new Election(),
+            "lock", new Lock(),
+            "long-fork", new LongFork(),
+            "views", new Views(),
+            "watch-once", new WatchOnce());
+
+    @TempDir
+    Path folder;
+
+    private VerdictRecord run(String workload, Flaw flaw, UnaryOperator<TestBuilder> faults) throws Exception {
+        ForgetfulStore store = new ForgetfulStore(flaw);
+        SimulationProvider provider = new SimulationProvider().preparedBy(store::runIn);
+        TestBuilder test = new TestBuilder(store, WORKLOADS.get(workload))
+                .provider(provider)
+                .rate(60)
+                .timeLimit(Duration.ofSeconds(30));
+        return new TestExecutor(
+                        faults.apply(test).build(new Seed(3), "again"),
+                        provider,
+                        new RunFolder(Files.createTempDirectory(folder, "run")),
+                        Clock.system())
+                .checkInMemory();
+    }
+
+    private VerdictRecord withKills(String workload, Flaw flaw) throws Exception {
+        return run(workload, flaw, test -> test.nodes(3).faults(List.of("kill")).targets(List.of("n1")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"election", "lock", "watch-once"})
+    void random_kills_show_the_loss(String workload) throws Exception {
+        assertThat(withKills(workload, Flaw.NONE).verdict()).isEqualTo("valid");
+        assertThat(withKills(workload, Flaw.FORGETS).verdict()).isEqualTo("invalid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"election", "watch-once"})
+    void a_kill_before_anything_lasting_was_stored_does_not_pass(String workload) throws Exception {
+        Path schedule = Files.writeString(folder.resolve("early.json"), """
+                {"faults": [{"atMillis": 0, "holdMillis": 150, "kind": "kill", "targets": ["n1"]}]}""");
+
+        assertThat(run(workload, Flaw.NONE, test -> test.nodes(1).schedule(schedule))
+                        .sentence())
+                .contains("no kill could have shown a loss");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"long-fork", "views"})
+    void a_workload_that_does_not_look_for_losses_says_so(String workload) throws Exception {
+        assertThat(withKills(workload, Flaw.FORGETS).notChecked()).anyMatch(gap -> gap.startsWith("lost "));
+    }
+
+    @Test
+    void the_grants_of_other_nodes_do_not_excuse_one_that_refuses_everyone() throws Exception {
+        VerdictRecord verdict = withKills("lock", Flaw.REFUSES_LOCKS);
+
+        assertThat(verdict.verdict()).isEqualTo("unknown");
+        assertThat(verdict.sentence()).contains("n1 granted no lock at the end");
+    }
+}
