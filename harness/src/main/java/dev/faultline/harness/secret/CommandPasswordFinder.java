@@ -25,9 +25,9 @@ final class CommandPasswordFinder {
             "(?i:[\\w-]*(?:authorization|auth(?![a-z])|cookie|key|token|secret|password)[\\w-]*)"
                     + ":(?!\\d{1,5}\\b(?!-)) *+" + SCHEME + "?+" + LITERAL;
 
-    /** A value of ADO.NET or ODBC ends at a semicolon, unless it stands in braces. */
+    /** A value of ADO.NET or ODBC ends at a semicolon, unless it stands in braces or quotes. */
     private static final String UP_TO_SEMICOLON =
-            " *= *+" + LITERAL + "(?:\\{((?:[^}\\n]|}}){1,500}+)}|([^;\"'\\n]{0,500}[^;\"'\\s]))";
+            " *= *+" + LITERAL + "(?:\\{((?:[^}\\n]|}}){1,500}+)}|\"((?:[^\"\\n]|\"\"){1,500}+)\"|([^;\"'\\n]{0,500}[^;\"'\\s]))";
 
     /** The groups of each pattern are the alternative spellings of the password. */
     private static final List<Pattern> PATTERNS = Stream.of(
@@ -56,9 +56,13 @@ final class CommandPasswordFinder {
                             + "|([^\\s@]+))@",
                     // Oracle without JDBC, libpq, Kafka's JAAS, and MinIO's client
                     "^\\w+/" + LITERAL + "([^\\s@]+)@(?://)?[\\w.-]+:\\d+/",
-                    "\\b(?:host|dbname|user)=\\S+ +password=" + LITERAL + "([^\\s\"';]+)",
+                    "\\b(?:host|dbname|user|port|sslmode) *= *\\S+ +password *= *+" + LITERAL
+                            + "(?:'((?:[^'\\\\\\n]|\\\\.){1,500}+)'|([^\\s\"';]+))",
                     "(?<=\\s)user_[\\w.-]+=\\\\?\"([^\"\\\\]+)\\\\?\"(?=\\s*(?:;|user_))",
                     "\\bmc (?:alias set|config host add) +\\S+ +https?://\\S+ +\\S+ +" + LITERAL + WORD,
+                    // The login of Redis or NATS may be a password alone.
+                    "\\b(?:rediss?|nats)://" + LITERAL + "([^\\s/@:]+)@",
+                    "[?&]auth=" + LITERAL + "([^\\s&\"']{6,})",
                     // StackExchange.Redis, and Azure's shared access signatures
                     "(?i),password=" + LITERAL + "([^,\\s\"']+)",
                     "[?&]sig=([\\w%+/=]{16,})",

@@ -21,12 +21,13 @@ public record Secret(String name, String value, boolean anywhere) {
     public static final int LENGTH_MIN = 6;
 
     private static final Pattern NAME = Pattern.compile(
-            "(?i)password|secret|token|(?<!public[_.-]?)key|passwd|passphrase|requirepass|masterauth|(?:^|[_.-]|db|smtp|admin|root)pass$|[_.-]pwd$"
-                    + "|(?:cli|sst|neo4j|basic)[_-]auth$|erlang_cookie|^(?:x-auth|(?:x-|proxy-)?authorization|cookie)$");
+            "(?i)password|secret|token|(?<!public[_.-]?)key|passwd|passphrase|requirepass|masterauth|(?:^|[_.-]|db|pg|smtp|admin|root)pass$|[_.-]pwd$"
+                    + "|pw$|salt$|(?<!allow[_-]?|application_|with)credentials?$"
+                    + "|(?:cli|sst|neo4j|basic)[_-]?auth$|erlang_cookie|^(?:x-auth|(?:x-|proxy-)?authorization|cookie)$");
     private static final Pattern WHOLE_URL = Pattern.compile("(?:[\\w.-]+=)?[\\w:+.-]+://.*");
 
     /** A port and a path are no password, although a path may contain an at sign. */
-    private static final String LOGIN = "://[^\\s/@:]*:(?!(?:\\d{1,5}|\\{port})[/?;])((?:(?!://)%s){1,500})@";
+    private static final String LOGIN = "://[^\\s/:]*:(?!(?:\\d{1,5}|\\{port})[/?;])((?:(?!://)%s){1,500})@";
 
     private static final Pattern LOGIN_IN_TEXT = Pattern.compile(LOGIN.formatted("\\S"));
     private static final Pattern LOGIN_IN_URL = Pattern.compile(LOGIN.formatted("."));

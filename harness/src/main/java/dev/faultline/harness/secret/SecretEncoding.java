@@ -31,7 +31,7 @@ record SecretEncoding(String anchor, Pattern pattern) {
         String value = secret.value();
         if (value.length() <= PART_MAX) {
             String named = secret.name().isEmpty()
-                    ? "://[^\\s/@:]*:"
+                    ? "://[^\\s/:]*:"
                     : "(?i:" + Pattern.quote(secret.name()) + ")[\"']?(?:\\s*[=:]\\s*|,?\\s+)[\"']?";
             all.add(of(named, value, secret.name().isEmpty() ? "(?=@)" : "(?![\\p{Alnum}])"));
         }
