@@ -75,7 +75,8 @@ record WholeRunPicture(ReportInput run, ViolationContext scene) {
                         Look.ALARM, run.name(line.source(), 40), line.at(), line.at(), "logged an error"))
                 .orElse(new TimelineMark(Look.FORBIDDEN, "", 0, run.end(), found.sentence()));
         LaneBuilder lanes = new LaneBuilder(scene);
-        if (mark.look() == Look.ALARM) {
+        // A line without a time of its own may have been written long before the fault.
+        if (quoted.stream().filter(line -> line.at() >= 0).limit(1).anyMatch(line -> !line.is(LogLine.Mark.ESTIMATED))) {
             lanes.soleFaultStep(mark.to() - AFTERMATH_NANOS, mark.to());
         }
         lanes.step("The check “" + found.checker() + "” failed", found.sentence(), mark);
