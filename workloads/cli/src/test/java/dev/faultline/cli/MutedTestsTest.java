@@ -46,6 +46,30 @@ class MutedTestsTest {
     }
 
     @Test
+    void a_muted_violation_is_not_the_doubt_that_a_test_expects() throws IOException {
+        printed(1, SLOW + "expect: unknown, known: {'objectives: p50<1us': a}", "run");
+    }
+
+    @Test
+    void a_hunt_takes_only_whole_symptoms_from_a_test() throws IOException {
+        String stale = "workload: register, faults: [partition], options: {reads: local}, known: {'%s': a}";
+        String[] hunt = {"hunt", "--rounds=4", "--shrink-time=1s"};
+
+        printed(1, stale.formatted("linearizable"), hunt);
+        printed(0, stale.formatted("linearizable: violation"), hunt);
+    }
+
+    @Test
+    void different_errors_behind_one_long_prefix_have_different_symptoms() {
+        String prefix = "Servlet.service() threw an exception. ".repeat(4);
+        String memory = Symptoms.ofLogLine(prefix + "java.lang.OutOfMemoryError: Java heap space");
+        String stack = Symptoms.ofLogLine(prefix + "java.lang.StackOverflowError");
+
+        assertThat(Symptoms.matches(memory, stack)).isFalse();
+        assertThat(Symptoms.matches("logs: " + Symptoms.folded(prefix), stack)).isTrue();
+    }
+
+    @Test
     void a_test_that_names_its_symptom_passes_only_with_that_one() throws IOException {
         printed(0, SLOW + "symptom: 'objectives: p50<1us'", "run");
         assertThat(printed(1, SLOW + "symptom: 'set: lost'", "run", "--test-count=2"))

@@ -20,6 +20,11 @@ public final class Symptoms {
 
     private static final String OF_LOGS = "logs: ";
     private static final int CHARS_MAX = 120;
+    private static final String OMITTED = " [...] ";
+
+    /** The check of the logs stores no more of a line. */
+    private static final int STORED_CHARS_MAX = 400;
+
     private static final Pattern VARYING = Pattern.compile("\\b(0x)?[0-9a-f]*[0-9][0-9a-f]*\\b|[0-9]+");
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\xa0\\xad]");
     private static final Pattern NUMBERS = Pattern.compile("#([-.,:TZ ]{1,2}#)+");
@@ -40,6 +45,9 @@ public final class Symptoms {
 
     /** The name that a symptom had in release 0.6. */
     public static String releasedName(String symptom) {
+        if (symptom.contains(OMITTED)) {
+            return symptom.substring(0, symptom.lastIndexOf(OMITTED));
+        }
         return ONCE_UNNAMED.matcher(symptom).matches()
                 ? symptom.replaceFirst(": .*", ": violation")
                 : symptom.replace("set-full: missing", "set-full: stale");
@@ -68,7 +76,7 @@ public final class Symptoms {
     private static Stream<String> of(Found found) {
         Stream<String> words =
                 found.details().get(LogPatterns.MESSAGES) instanceof List<?> messages && !messages.isEmpty()
-                        ? messages.stream().map(message -> folded(String.valueOf(message)))
+                        ? messages.stream().map(message -> foldedLogLine(String.valueOf(message)))
                         : AnomalyKinds.in(found.details()).stream();
         return words.map(word -> found.checker() + ": " + word);
     }
@@ -76,7 +84,20 @@ public final class Symptoms {
     /** The symptom of a run in which a node has logged this fatal line. */
     public static String ofLogLine(String line) {
         // The check of the logs decodes them as ISO 8859-1.
-        return OF_LOGS + folded(new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1).strip());
+        String decoded = new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1).strip();
+        return OF_LOGS + foldedLogLine(decoded.substring(0, Math.min(decoded.length(), STORED_CHARS_MAX)));
+    }
+
+    /** A logger's prefix may fill the whole symptom, so the alarming words after it are added. */
+    private static String foldedLogLine(String line) {
+        String start = folded(line);
+        return LogPatterns.DEFAULT.alarms().stream()
+                .flatMap(alarm -> alarm.matcher(line).results())
+                .map(words -> folded(words.group()))
+                .filter(words -> !start.contains(words))
+                .findFirst()
+                .map(words -> start + OMITTED + words)
+                .orElse(start);
     }
 
     /** Whether there are symptoms, and all of them are fatal log lines. */

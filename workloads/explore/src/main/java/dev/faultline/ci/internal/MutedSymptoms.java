@@ -59,13 +59,20 @@ public record MutedSymptoms(Map<String, String> reasons, Map<String, String> fau
     /** Says what the test expects of this run, which passes exactly if that is its verdict's word. */
     public String expectation(VerdictKind expected, VerdictRecord verdict) {
         if (expected != VerdictKind.INVALID) {
-            return mute(symptoms(verdict)) ? verdict.verdict() : expected.word();
+            return isExcused(expected, verdict) ? verdict.verdict() : expected.word();
         }
         List<String> found = Symptoms.of(verdict);
         if (required.isPresent() && found.stream().noneMatch(symptom -> Symptoms.matches(required.get(), symptom))) {
             return "invalid with the symptom " + Symptoms.quoted(required.get());
         }
         return mute(found) ? "invalid with a symptom that is not muted" : expected.word();
+    }
+
+    /** Without its muted violations, a run that has no doubt would be VALID, and not UNKNOWN. */
+    private boolean isExcused(VerdictKind expected, VerdictRecord verdict) {
+        return expected == VerdictKind.UNKNOWN
+                ? mute(Symptoms.of(verdict)) && !Symptoms.ofDoubts(verdict).isEmpty()
+                : mute(symptoms(verdict));
     }
 
     /** A violation outranks a doubt in a verdict. A muted one must not hide it, so it is then a symptom too. */

@@ -22,6 +22,7 @@ public final class Findings {
             .thenComparingInt(one -> one.test().command().length());
 
     private final List<String> known;
+    private final List<String> muted;
     private final Map<String, List<Violation>> candidates = new LinkedHashMap<>();
 
     /**
@@ -44,20 +45,24 @@ public final class Findings {
         }
     }
 
-    /** @param known texts of which a symptom must contain one to be known */
-    public Findings(List<String> known) {
+    /**
+     * @param known texts of which a symptom must contain one to be known
+     * @param muted the whole symptoms that a named test mutes
+     */
+    public Findings(List<String> known, List<String> muted) {
         this.known = List.copyOf(known);
+        this.muted = List.copyOf(muted);
     }
 
     boolean hasKnown() {
-        return !known.isEmpty();
+        return !known.isEmpty() || !muted.isEmpty();
     }
 
     /** Whether the user has listed this symptom. */
     public boolean isKnown(String symptom) {
-        return known.stream()
-                .anyMatch(text ->
-                        symptom.contains(text) || Symptoms.releasedName(symptom).contains(text));
+        String released = Symptoms.releasedName(symptom);
+        return known.stream().anyMatch(text -> symptom.contains(text) || released.contains(text))
+                || muted.stream().anyMatch(listed -> Symptoms.matches(listed, symptom));
     }
 
     /** Whether the round shows a symptom that the user has not listed. */

@@ -62,7 +62,7 @@ class FindingsTest {
 
     @Test
     void a_known_symptom_without_a_name_does_not_hide_the_other_symptoms_of_its_checker() {
-        Findings findings = new Findings(symptoms(invalid("set", "a read went back", Map.of("lost", 0))));
+        Findings findings = new Findings(symptoms(invalid("set", "a read went back", Map.of("lost", 0))), List.of());
         assertThat(findings.isKnown("set: lost")).isFalse();
     }
 
@@ -82,7 +82,7 @@ class FindingsTest {
 
     @Test
     void a_known_symptom_does_not_hide_another_in_the_same_round() {
-        Findings findings = new Findings(List.of("bookmarkable"));
+        Findings findings = new Findings(List.of("bookmarkable"), List.of());
         assertThat(findings.isNew(round(1, "watch: bookmarkable").round())).isFalse();
         Findings.Violation both = round(2, "watch: bookmarkable", "watch: reliable");
         assertThat(findings.isNew(both.round())).isTrue();
@@ -92,7 +92,7 @@ class FindingsTest {
 
     @Test
     void each_symptom_is_listed_once_with_the_round_that_shows_it_most_plainly() {
-        Findings findings = new Findings(List.of());
+        Findings findings = new Findings(List.of(), List.of());
         List.of(round(1, "a", "b"), round(2, "b"), round(3, "b"), round(4, "c", "d"))
                 .forEach(found -> findings.add(found, 0));
         assertThat(findings.examples().keySet())
@@ -110,7 +110,7 @@ class FindingsTest {
 
     @Test
     void a_symptom_is_listed_once_for_each_confirmed_trap() {
-        Findings findings = new Findings(List.of());
+        Findings findings = new Findings(List.of(), List.of());
         findings.add(trapped(1, "kill everywhere"), 1);
         findings.add(trapped(2, "kill write log 1 during load", "kill rename db 1 during restart"), 1);
         findings.add(trapped(3, "kill write log 1 during load"), 1);

@@ -98,7 +98,7 @@ final class ImageSearch {
                     || (late && decidedCategories.contains(candidate.category()))) {
                 continue;
             }
-            if (late && !(failures.isEmpty() && doubts.isEmpty())) {
+            if (late && !doubts.isEmpty()) {
                 return;
             }
             if (late && ++lateImages > LATE_IMAGES_MAX) {

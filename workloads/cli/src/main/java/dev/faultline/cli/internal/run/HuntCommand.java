@@ -279,10 +279,6 @@ public final class HuntCommand implements Callable<Integer> {
         HuntCommand hunt = new HuntCommand();
         test.populate(hunt, typed.matchedOptionsSet(), option -> !ignored.contains(option));
         hunt.env = test.declared().env();
-        // A hunt tries other faults, so it ignores a mute that is limited to one kind.
-        test.declared().known().keySet().stream()
-                .filter(symptom -> !test.declared().knownUnder().containsKey(symptom))
-                .forEach(hunt.known::add);
         return hunt.hunt(typed, test, cases);
     }
 
@@ -307,7 +303,7 @@ public final class HuntCommand implements Callable<Integer> {
                 Amounts.duration("--shrink-time", shrinkTime != null ? shrinkTime : simulated ? "60s" : "5m");
         StatedGuarantees stated = UserDefinedSystems.guarantees(system, source, env);
         HuntScope scope = scope(resolved, source, stated);
-        Findings findings = new Findings(known(stated));
+        Findings findings = new Findings(known(stated), named == null ? List.of() : mutedBy(named));
         Seed chosen = seed == null ? Seed.fresh() : new Seed(seed);
         HuntTestResolver tests = new HuntTestResolver(() -> commonOptions(source), source, results.writable());
         Test sample = scope.sample(tests, chosen); // rejects what all rounds would reject
@@ -338,6 +334,13 @@ public final class HuntCommand implements Callable<Integer> {
         }
         int parallel = simulated ? Runtime.getRuntime().availableProcessors() : clusters;
         return new Hunt.Limits(Amounts.positive("--budget", budget), rounds, parallel, !simulated, keepGoing);
+    }
+
+    /** A hunt tries other faults, so it ignores a mute that is limited to one kind. */
+    private static List<String> mutedBy(ChosenNamedTest test) {
+        return test.declared().known().keySet().stream()
+                .filter(symptom -> !test.declared().knownUnder().containsKey(symptom))
+                .toList();
     }
 
     private List<String> known(StatedGuarantees stated) {
