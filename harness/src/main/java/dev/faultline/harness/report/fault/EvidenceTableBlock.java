@@ -34,7 +34,7 @@ public record EvidenceTableBlock(ReportInput run) {
                 .leaf("h2", "Evidence by period")
                 .leaf(
                         "p",
-                        "Requests that succeeded, of those that began and ended in the period. A cross marks a kind that the node did not serve at its end."
+                        "Each cell counts successes and completed requests. A cross marks a kind of request that the node was not serving when the period ended."
                                 + (periods.size() < all.size()
                                         ? " The table has " + periods.size() + " of " + all.size() + " periods."
                                         : ""),
@@ -60,7 +60,7 @@ public record EvidenceTableBlock(ReportInput run) {
             case OUTAGE -> "outage";
         };
         html.open("tr")
-                .open("td", "data-l", "period")
+                .open("td", "data-l", "period", "style", "white-space:nowrap")
                 .leaf("div", period.title())
                 .leaf(
                         "div",
@@ -68,9 +68,11 @@ public record EvidenceTableBlock(ReportInput run) {
                         "class",
                         "q")
                 .close();
+        // A unit stays on the line of its number.
+        String observation = run.names().in(period.observation()).replaceAll("(?<=\\d) (?=s\\b)", "\u00a0");
         html.open("td", "data-l", "result")
                 .leaf("b", result, "class", period.result() == Result.OUTAGE ? "bad" : "")
-                .leaf("div", Shown.cut(run.names().in(period.observation()), 300), "class", "q")
+                .leaf("div", Shown.cut(observation, 300), "class", "q")
                 .close();
         for (String node : nodes) {
             html.open("td", "data-l", run.names().in(node), "style", "white-space:nowrap");

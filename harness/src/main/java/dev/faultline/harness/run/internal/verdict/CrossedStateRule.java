@@ -69,9 +69,9 @@ final class CrossedStateRule {
         for (Window kill : kills) {
             for (Crossing crossing : crossings) {
                 if (crossing.spans(kill)) {
-                    return new RuleResult.Evidence("the " + crossing.write.function() + " of "
+                    return new RuleResult.Evidence("what " + crossing.write.function() + " stored at "
                             + Durations.withUnit(crossing.write.completedAt(), 1) + " crossed " + kill.name()
-                            + ", and was checked by the " + crossing.read.function() + " of "
+                            + ", and " + crossing.read.function() + " checked it at "
                             + Durations.withUnit(crossing.read.invokedAt(), 1));
                 }
             }
