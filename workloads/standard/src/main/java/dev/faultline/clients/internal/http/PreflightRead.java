@@ -101,16 +101,27 @@ record PreflightRead(String workload, OperationExecutor process) {
         String unread = TakesOperations.UNREAD_REPLY + name + ": ";
         String error = String.valueOf(done.error());
         if (!error.startsWith(unread)) {
-            // A follower may redirect to its leader, so this is no mistake for certain.
-            return reply.status() / 100 == 3
-                    ? Optional.of("client: " + name + ": " + reply.exchange() + "; the client follows no redirects")
-                    : Optional.empty();
+            String redirect = name + ": " + reply.exchange() + "; the client follows no redirects";
+            if (hasMoved(reply)) {
+                throw new UnusableReply(redirect + ", so declare that path");
+            }
+            return reply.status() / 100 == 3 ? Optional.of("client: " + redirect) : Optional.empty();
         }
         String problem = describe(read, error.substring(unread.length()), reply);
         if (workload.equals("set") && mayMeanNoSet(read, reply)) {
             return Optional.of("client: " + problem + "; the test goes on, because the set may not exist yet");
         }
         throw new UnusableReply(problem);
+    }
+
+    /** A follower redirects to the same path on its leader, and 302 or 303 may only say that there is no data yet. */
+    private static boolean hasMoved(Reply reply) {
+        String path = reply.request().target().replaceFirst("\\?.*", "");
+        return List.of(301, 307, 308).contains(reply.status())
+                && reply.header("location").stream()
+                        .anyMatch(link -> !PagedReader.resolve(path, link)
+                                .replaceFirst("\\?.*", "")
+                                .equals(path));
     }
 
     private static String describe(DeclaredOperation read, String problem, Reply reply) {

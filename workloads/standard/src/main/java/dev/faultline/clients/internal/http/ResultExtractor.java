@@ -93,11 +93,15 @@ record ResultExtractor(
         throw mismatch("a list of whole numbers", result);
     }
 
-    /** The test's values among the rows of this reply. */
+    /** The test's values among the rows of this reply. In a list of bare numbers, any other text is a damaged row, and no row of others. */
     List<Long> elements(List<JsonNode> rows, Reply reply) throws UnusableReply {
+        boolean bare = around.patterns().isEmpty()
+                || (rows.stream().anyMatch(row -> number(row).isPresent())
+                        && rows.stream()
+                                .allMatch(row -> around.valuesIn(row.asText()).isEmpty()));
         List<Long> elements = new ArrayList<>();
         for (JsonNode row : rows) {
-            if (!around.patterns().isEmpty() && (row.isTextual() || row.isNull())) {
+            if (!bare && (row.isTextual() || row.isNull())) {
                 elements.addAll(valuesIn(row));
             } else {
                 elements.add(

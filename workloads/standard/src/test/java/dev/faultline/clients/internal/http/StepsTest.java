@@ -181,12 +181,24 @@ class StepsTest extends ScriptedClients {
     }
 
     @Test
+    void a_list_of_bare_numbers_may_have_no_other_text() throws Exception {
+        open("set", Map.of("set", Map.of("add", "PUT /keys/s{value}/{value}", "read", "GET /values/s")));
+
+        assertThat(call("read", null, reply(200, "1001\n10#2\n", "Content-Type: text/plain"))
+                        .error())
+                .contains("expected one number on each line");
+    }
+
+    @Test
     void messages_name_the_target_of_a_redirect_and_the_title_of_a_page() throws Exception {
         Map<String, ?> set = Map.of("set", Map.of("add", "POST /a {value}", "read", "GET /a"));
 
-        assertThat(checkBeforeLoad("set", set, reply(307, "", "Location: /a/?code=1"))
+        String moved = reply(307, "", "Location: /a/?code=1");
+        assertThatThrownBy(() -> checkBeforeLoad("set", set, moved, moved, moved, moved))
+                .hasMessageContaining("HTTP 307 (a redirect to /a/)");
+        assertThat(checkBeforeLoad("set", set, reply(307, "", "Location: http://leader/a?code=1"))
                         .orElseThrow())
-                .contains("HTTP 307 (a redirect to /a/)");
+                .contains("HTTP 307 (a redirect to http://leader/a)");
         open("set", set);
         assertThat(call("add", 1L, reply(400, "<!DOCTYPE html><head><title>Bad host</title>"))
                         .error())
