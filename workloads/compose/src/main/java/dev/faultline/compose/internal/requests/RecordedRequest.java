@@ -75,6 +75,8 @@ record RecordedRequest(int number, String place, String origin, String line, Map
             } else {
                 content = body.replaceAll("\\R\\s*", " ");
             }
+        } else if (headers.getOrDefault(TYPE, "").startsWith("multipart/") && !body.contains("\r")) {
+            content = body.replace("\n", "\r\n"); // A command for cmd.exe cannot have carriage returns.
         }
         String target =
                 Objects.toString(parts.group(5), "").replaceFirst("^/?", "/").replace(" ", "%20");

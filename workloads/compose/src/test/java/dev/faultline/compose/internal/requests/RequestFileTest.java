@@ -157,6 +157,26 @@ class RequestFileTest {
     }
 
     @Test
+    void a_multipart_body_that_was_copied_for_cmd_gets_its_carriage_returns_back() throws IOException {
+        RequestFile file = read("""
+                curl ^"http://api/up^" ^
+                  -H ^"Content-Type: multipart/form-data; boundary=B^" ^
+                  --data-raw ^"--B^
+
+                Content-Disposition: form-data; name=^\\^"text^\\^"^
+
+                ^
+
+                hi^
+
+                --B--^"
+                """);
+
+        assertThat(file.requests.get(0).line())
+                .isEqualTo("POST /up --B\r\nContent-Disposition: form-data; name=\"text\"\r\n\r\nhi\r\n--B--");
+    }
+
+    @Test
     void requests_for_other_hosts_are_left_out() throws IOException {
         RequestFile file = read("curl localhost:8080/a -d a; curl pay.example:8080/b -d b");
 
