@@ -294,6 +294,7 @@ public final class ClientDerivation {
                 users,
                 settingCookies,
                 () -> !variation.find(session.send(witness), session.value).isEmpty());
+        session.takesCookies = preparation.cookies();
         DeclaredStep list = reads.get("read");
         DeclaredStep probe = Objects.requireNonNull(reads.getOrDefault("fetch", list));
         if (list != null) {

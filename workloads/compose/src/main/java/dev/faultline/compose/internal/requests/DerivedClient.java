@@ -113,8 +113,10 @@ public final class DerivedClient {
     }
 
     private Map<String, Object> declaration(UnaryOperator<RecordedRequest> hide) {
+        // The user's own cookies belong to another stack, and were not sent once this one had set any.
+        boolean stale = cookies || !session.cookies.isEmpty();
         UnaryOperator<RecordedRequest> change =
-                request -> hide.apply(cookies ? request.withHeaders(all -> all.remove("Cookie")) : request);
+                request -> hide.apply(stale ? request.withHeaders(all -> all.remove("Cookie")) : request);
         List<DeclaredStep> all = parts.values().stream()
                 .flatMap(List::stream)
                 .map(step -> step.change(change))

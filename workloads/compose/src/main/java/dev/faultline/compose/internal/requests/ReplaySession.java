@@ -40,6 +40,9 @@ final class ReplaySession {
     /** What {@code {value}} stands for. It is too long to occur in a reply by chance. */
     long value = 7_300_000;
 
+    /** A client without a cookie jar ignores new cookies. Some servers set another one for each write. */
+    boolean takesCookies = true;
+
     private final BooleanSupplier stopped;
 
     /** @param patience how long a write may take to become visible */
@@ -82,7 +85,9 @@ final class ReplaySession {
                 URI.create("http://" + to.endpoint(port)), filled.line(), filled.headers(), timeout, overdue);
         replies.put(request.number(), reply);
         for (ReplyValue found : ReplyValue.in(reply)) {
-            if (found.place().startsWith("decoded cookie") && request.headers().containsKey("Cookie")) {
+            if (takesCookies
+                    && found.place().startsWith("decoded cookie")
+                    && request.headers().containsKey("Cookie")) {
                 cookies.put(found.name(), reply.find("cookie " + found.name()).orElse(""));
             } else if (found.isToken() && !found.text().contains(Long.toString(value))) {
                 Secrets.addSetting(found.name(), found.text());

@@ -111,6 +111,12 @@ class ClientDerivationTest {
     }
 
     @Test
+    void cookies_that_only_the_writes_set_are_left_out() throws IOException {
+        assertThat(confirmed("whole marks", WRITE + CURL + "-b note1=stale-mark api/notes"))
+                .doesNotContainIgnoringCase("cookie");
+    }
+
+    @Test
     void a_put_gets_a_new_name_for_each_value_and_its_secret_goes_to_the_env_file() throws IOException {
         assertThat(confirmed("link", CURL + "-X PUT api/notes/a.txt -d hello\n" + CURL + "api/notes/a.txt"))
                 .contains(

@@ -95,6 +95,12 @@ final class NotesServer implements AutoCloseable {
                     ? list(exchange)
                     : new Answer(notes.containsKey(name) ? 200 : 404, notes.getOrDefault(name, Map.of()));
         }
+        if (traits.contains("marks")) {
+            exchange.getResponseHeaders().add("Set-Cookie", "note" + notes.size() + "=" + token);
+            if (String.valueOf(exchange.getRequestHeaders().getFirst("Cookie")).length() > 1000) {
+                return new Answer(400, "the header is too large");
+            }
+        }
         String id = traits.contains("overwrites") ? "1" : name.isEmpty() ? String.valueOf(notes.size()) : name;
         notes.put(
                 id,
