@@ -52,6 +52,7 @@ class ApiShapesTest {
                 BOTH_WAYS,
                 "set: {add: 'PUT /orders/{id} {value}', fetch: 'GET /order/{id}'}",
                 listed("GET /orders", "$[*].title"),
+                listed("GET /orders", "$[*].title").replace("order-{value}", "user{value}@example.com"),
                 listed("GET /from/{offset}", "$[*].title"),
                 listed("GET /events", "jq: .[] | select(.type == \\\"order\\\") | .title"),
                 listed("GET /export", "$[*].title"),

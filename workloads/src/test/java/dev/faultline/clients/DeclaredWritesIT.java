@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole runs with effects and idempotent writes, against a shop whose behavior is known. */
 @Tag("slow")
@@ -53,6 +54,25 @@ class DeclaredWritesIT {
                 .filter(word -> !word.equals("-"))
                 .map(Quirk::valueOf)
                 .toArray(Quirk[]::new));
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.faultline.clients.ApiShapesTest#shapes")
+    void each_shape_of_an_api_passes_unless_it_loses_a_write(String yaml) throws Exception {
+        try (OrderApi sound = shop("-");
+                OrderApi lossy = shop("LOSES")) {
+            VerdictRecord passed =
+                    test(yaml).rate(20).run(new Loopback(sound.port())).verdict();
+            VerdictRecord failed = test(yaml)
+                    .rate(20)
+                    .recoveryTime(Duration.ofSeconds(1))
+                    .run(new Loopback(lossy.port()))
+                    .verdict();
+
+            assertThat(passed.verdict()).as(passed.sentence()).isEqualTo("valid");
+            assertThat(failed.verdict()).as(failed.sentence()).isEqualTo("invalid");
+            assertThat(failed.sentence()).contains("1003 was lost");
+        }
     }
 
     @ParameterizedTest
