@@ -188,7 +188,9 @@ final class RetryingSender {
         all.putAll(values);
         Sent sent = exchange(step.request(all), step.outcomes(), deadline);
         // A step that captures something without carrying the operation's data may have received a token.
+        // The last reply of a poll is the acknowledgement, which a counterexample must quote.
         boolean confidential = sent.meaning() == Meaning.OK
+                && !step.polls()
                 && !step.captures().names().isEmpty()
                 && step.signature().required().stream().noneMatch(step.template()::uses);
         if (sent.reply() != null && !confidential) {

@@ -57,6 +57,19 @@ class TraceparentTest extends ScriptedClients {
     }
 
     @Test
+    void theReplyThatEndsAPollIsLoggedButNotOneWithAToken() throws Exception {
+        log = new RunFolder(directory).clientLog(0);
+        List<?> add = List.of(
+                Map.of("request", "GET /form", "capture", Map.of("csrf", "$")),
+                "POST /jobs {value} {csrf}",
+                Map.of("request", "GET /job", "until", "has /id", "capture", Map.of("order", "/id")));
+        open("set", Map.of("set", Map.of("add", add, "fetch", "GET /{order}")));
+        call("add", 1L, reply(200, "word"), reply(200, ""), reply(200, "{}"), reply(200, "{\"id\": 7}"));
+
+        assertThat(logged().get(1L).replies()).startsWith("POST /jobs").endsWith("got HTTP 200 {\"id\": 7}");
+    }
+
+    @Test
     void aDeclaredHeaderIsSentInstead() throws Exception {
         openWith("TraceParent", "mine");
         call("add", 1L, CLOSE);
