@@ -9,8 +9,6 @@ import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.internal.init.UnresolvedProbePath;
 import dev.faultline.compose.internal.requests.RequestFile;
 import dev.faultline.compose.internal.requests.SecretVariables;
-import dev.faultline.harness.secret.Secret;
-import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.system.InitSettingsDraft;
 import java.io.IOException;
@@ -225,11 +223,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private static void print(String heading, String section) {
         System.out.println(heading);
-        System.out.print(Secrets.mask(
-                section,
-                Secret.in(section).stream()
-                        .filter(found -> !found.secret().value().startsWith("$"))
-                        .toList()));
+        System.out.print(SecretVariables.masked(section));
     }
 
     private int check() throws IOException, InterruptedException {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -111,6 +112,17 @@ public final class SecretVariables {
     /** The text as a Compose file must have it. */
     static String escaped(String text) {
         return text.replaceAll("\\$(?![.\\[])", "\\$\\$").replace(DOLLAR, "$");
+    }
+
+    /** A section for the console. Variables, placeholders and the places that they capture are no secrets. */
+    public static String masked(String section) {
+        Predicate<Secret> refers = secret -> secret.value().matches("(?s)\\$.*|\\{\\w+}")
+                || (secret.value().matches("(/|jq: ).*") && section.contains("{" + secret.name() + "}"));
+        return Secrets.mask(
+                section,
+                Secret.in(section).stream()
+                        .filter(found -> !refers.test(found.secret()))
+                        .toList());
     }
 
     /** The variables that the section needs and that are not set yet. */

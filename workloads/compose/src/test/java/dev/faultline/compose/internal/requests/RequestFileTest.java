@@ -177,6 +177,18 @@ class RequestFileTest {
     }
 
     @Test
+    void a_printed_section_shows_its_captures_but_no_secret() {
+        String section = """
+                password: /written-out
+                capture:
+                  token: /access_token
+                request: GET /notes?access_token={token}&api_key=${KEY:?}
+                """;
+
+        assertThat(SecretVariables.masked(section)).isEqualTo(section.replace("/written-out", "***"));
+    }
+
+    @Test
     void requests_for_other_hosts_are_left_out() throws IOException {
         RequestFile file = read("curl localhost:8080/a -d a; curl pay.example:8080/b -d b");
 
