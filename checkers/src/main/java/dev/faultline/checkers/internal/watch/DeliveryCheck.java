@@ -2,13 +2,14 @@ package dev.faultline.checkers.internal.watch;
 
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.internal.watch.RecordedWatch.Response;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the responses of one watch with the changes that happened, up to the first violation. */
+/** Compares the responses of one watch with the changes that happened. */
 final class DeliveryCheck {
     private static final long NONE = -1;
 
@@ -23,6 +24,9 @@ final class DeliveryCheck {
     private long lastProgress = NONE;
     private boolean canceled;
 
+    /** The last revision of a wrong response, which need not be complete. */
+    private long excused = NONE;
+
     /** The keys of the events at revision {@link #lastEvent}. */
     private final Set<Object> keys = new HashSet<>();
 
@@ -34,7 +38,9 @@ final class DeliveryCheck {
         this.next = watch.start;
     }
 
-    Optional<Violation> check() {
+    /** The first violation of each response. */
+    List<Violation> check() {
+        List<Violation> violations = new ArrayList<>();
         for (Response response : watch.responses) {
             Violation violation = switch (response.kind()) {
                 case EVENTS -> events(response.events(), response.poll());
@@ -42,10 +48,29 @@ final class DeliveryCheck {
                 case COMPACTED -> compacted(response.revision(), response.poll());
             };
             if (violation != null) {
-                return Optional.of(violation);
+                violations.add(violation);
+                skip(response);
             }
         }
-        return Optional.empty();
+        return violations;
+    }
+
+    /** Goes on after a wrong response, so that its gap is not reported again under another name. */
+    private void skip(Response response) {
+        if (response.kind() == RecordedWatch.Kind.PROGRESS) {
+            next = Math.max(next, response.revision() + 1);
+        }
+        for (KeyChange event : response.events()) {
+            if (watch.covers(event.key()) && event.revision() >= lastEvent) {
+                if (event.revision() > lastEvent) {
+                    keys.clear();
+                }
+                lastEvent = event.revision();
+                next = Math.max(next, lastEvent + 1);
+                keys.add(event.key());
+            }
+        }
+        excused = lastEvent;
     }
 
     /** After {@link #check}: the first change that the client was still waiting for when the history ended. */
@@ -111,7 +136,7 @@ final class DeliveryCheck {
     /** A response must hold all events of each revision that it has an event of. */
     private @Nullable Violation incomplete(Operation poll) {
         for (KeyChange change : log.at(lastEvent, watch.key)) {
-            if (!keys.contains(change.key())) {
+            if (lastEvent != excused && !keys.contains(change.key())) {
                 String what = "delivered a part of revision " + lastEvent + " without " + gap(change, lastEvent);
                 return violation("atomic", poll, what, change);
             }

@@ -2,6 +2,7 @@ package dev.faultline.checkers.internal.watch;
 
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.internal.FindingChecker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Unknown;
@@ -50,15 +51,21 @@ public final class WatchChecker implements FindingChecker {
     @Override
     public Finding find(History history) {
         List<Violation> violations = new ArrayList<>();
+        Map<String, Violation> later = new TreeMap<>();
         return FindingChecker.unlessMalformed(name(), () -> {
-            Verdict verdict = check(List.copyOf(history.operations()), violations);
+            Verdict verdict = check(List.copyOf(history.operations()), violations, later);
             Map<String, Long> broken = violations.stream()
                     .collect(Collectors.groupingBy(Violation::guarantee, TreeMap::new, Collectors.counting()));
-            return new Finding(name(), verdict, broken.isEmpty() ? Map.of() : Map.of("anomalies", broken));
+            Finding finding = new Finding(name(), verdict, broken.isEmpty() ? Map.of() : Map.of("anomalies", broken));
+            for (Violation other : later.values()) {
+                Verdict also = Verdict.invalid(Violation.witness(List.of(other)));
+                finding = AnomalyKinds.merge(finding, AnomalyKinds.one(other.guarantee(), name(), also, Map.of()));
+            }
+            return finding;
         });
     }
 
-    private static Verdict check(List<Operation> operations, List<Violation> violations) {
+    private static Verdict check(List<Operation> operations, List<Violation> violations, Map<String, Violation> later) {
         List<RequestedWrite> writes = new ArrayList<>();
         List<Operation> reads = new ArrayList<>();
         for (Operation operation : operations) {
@@ -79,7 +86,7 @@ public final class WatchChecker implements FindingChecker {
         writes.forEach(revisions::checkWrite);
         reads.forEach(revisions::checkRead);
         revisions.checkRealTime(events);
-        List<String> behind = checkDeliveries(watches, attribution, violations);
+        List<String> behind = checkDeliveries(watches, attribution, violations, later);
 
         if (!violations.isEmpty()) {
             return Verdict.invalid(Violation.witness(violations));
@@ -100,9 +107,13 @@ public final class WatchChecker implements FindingChecker {
                 .toList();
     }
 
-    /** Adds the violations of the watches, and returns a sentence for each watch that lacks its last events. */
+    /**
+     * Adds the first violation of each watch, and returns a sentence for each watch that lacks its last events.
+     *
+     * @param later receives for each guarantee a violation that is not the first of its watch
+     */
     private static List<String> checkDeliveries(
-            List<RecordedWatch> watches, ChangeAttribution attribution, List<Violation> violations) {
+            List<RecordedWatch> watches, ChangeAttribution attribution, List<Violation> violations, Map<String, Violation> later) {
         Set<Long> compactions = new HashSet<>();
         watches.forEach(watch -> watch.responses.stream()
                 .filter(response -> response.kind() == RecordedWatch.Kind.COMPACTED)
@@ -110,7 +121,9 @@ public final class WatchChecker implements FindingChecker {
         List<String> behind = new ArrayList<>();
         for (RecordedWatch watch : watches) {
             DeliveryCheck delivery = new DeliveryCheck(watch, attribution.log(), compactions);
-            delivery.check().ifPresent(violations::add);
+            List<Violation> found = delivery.check();
+            found.stream().limit(1).forEach(violations::add);
+            found.stream().skip(1).forEach(other -> later.putIfAbsent(other.guarantee(), other));
             // A write with an unknown outcome may take effect after the clients have stopped polling.
             delivery.undelivered()
                     .filter(change -> change.revision() <= attribution.lastAcknowledged())

@@ -7,6 +7,7 @@ import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
@@ -77,6 +78,20 @@ class WatchCheckerTest {
     void each_guarantee_is_checked(String watch, String responses, String expected) {
         watch(watch, responses);
         assertThat(verdict()).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [0 2]   | [0 :events [[2 0 10] [5 0 nil]]] [0 :events [[5 0 nil]]]         | reliable, unique
+        [0 2]   | [0 :events [[2 0 10] [2 0 10]]] [0 :events [[5 0 nil]]]          | unique, reliable
+        [0 2]   | [0 :events [[3 0 11]]] [0 :progress 4] [0 :events [[5 0 nil]]]   | resumable
+        [0 2]   | [0 :progress 4] [0 :events [[5 0 nil]]]                          | bookmarkable
+        [nil 3] | [0 :events [[3 0 11]]] [0 :events [[3 1 11] [5 0 nil]]]          | atomic
+        """)
+    void one_watch_can_break_two_guarantees_but_one_mistake_has_one_name(String watch, String responses, String kinds) {
+        watch(watch, responses);
+        assertThat(AnomalyKinds.in(new WatchChecker().find(History.of(events)).details()))
+                .containsExactly(kinds.split(", "));
     }
 
     @Test
