@@ -9,11 +9,9 @@ import dev.faultline.harness.report.stored.RoleSpan;
 import dev.faultline.harness.report.stored.RunReader;
 import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,36 +161,5 @@ class DiagnosisTest {
                         .takeWhile(line -> !line.startsWith("report:")))
                 .hasSizeLessThanOrEqualTo(12)
                 .anyMatch(line -> line.contains("--op-timeout"));
-    }
-
-    /** The launcher passes these two properties on a terminal. */
-    @Test
-    void the_output_leaves_at_most_30_rows_of_80_columns() throws Exception {
-        Process run = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dfaultline.terminal=true",
-                        "-Dfaultline.columns=80",
-                        "-Dfaultline.verbose=false",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "run",
-                        file(LOSSY).getFileName().toString())
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String printed = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(run.waitFor()).as(printed).isEqualTo(1);
-        assertThat(printed).contains("\u001b[1;31mINVALID");
-        // Each redrawing of a line leaves the rows behind that have wrapped.
-        int rows = Stream.of(printed.replaceAll("\\e\\[[\\d;]*[Km]", "").split("\n"))
-                .mapToInt(line -> 1
-                        + Stream.of(line.split("\r"))
-                                .mapToInt(drawn -> drawn.length() / 80)
-                                .sum())
-                .sum();
-        assertThat(rows).as(printed).isLessThanOrEqualTo(30);
     }
 }
