@@ -61,6 +61,10 @@ class InitRulesTest {
         a group that no setting names | api: {image: a/api, expose: [80], depends_on: [db]}, db: {image: redis}, \
           worker: {image: a/jobs, depends_on: [db]} \
           | entry: api # Guess: no group calls worker. If one does, add it to that group's calls. groups:
+        a worker with the web server's anchor | web: &a {image: shop, expose: [3000], command: rails s, depends_on: [db]}, \
+          jobs: {<<: *a, command: sidekiq}, db: {image: redis} | port: none
+        an application that is called a proxy | db: {image: postgres}, \
+          login-proxy: {image: a/login, ports: ['9000:9000'], environment: {DB_HOST: db}} | client: http://{host}:{port}
         a gateway | cart-api: {image: a/cart, expose: [80]}, gateway: {image: a/gw, expose: [80]} \
           | # Guess: it calls cart-api, although none of its settings says so. calls: [cart-api]
         an own image before a cluster | shop: {image: shop, expose: [80], depends_on: [e1]}, e1: {image: etcd}, e2: {image: etcd} \

@@ -148,7 +148,11 @@ record KnownProduct(String word, Map<String, String> settings) {
                 .filter(product -> !image.endsWith("-service"));
         Optional<KnownProduct> official =
                 byImage.filter(product -> product.position(image.replaceFirst("^cp-", "")) == 0);
+        // A server for HTTP with a database of its own is an application, even if it is called a proxy.
+        boolean webApplication =
+                service.matches(USES_DATABASE) && service.ports().stream().anyMatch(PortGuess::isHttp);
         Optional<KnownProduct> byName = named(name, products)
+                .filter(product -> !(webApplication && product.word().equals("lb")))
                 .filter(product -> (product.isBalancer()
                                 && (!isRuntime(image) || product.word().equals("lb")))
                         || (!application && !product.isApplication())

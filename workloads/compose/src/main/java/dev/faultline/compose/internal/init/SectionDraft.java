@@ -237,6 +237,20 @@ public final class SectionDraft {
         }
     }
 
+    /** A worker often has the image or the YAML anchor of a web application, and with it a port that it never opens. */
+    private boolean hasNoPortOfItsOwn(Tier tier) {
+        ServiceClues worker = tier.first();
+        List<Integer> ports = worker.service().ports();
+        return ports.isEmpty()
+                || guess.tiers().stream()
+                        .filter(other -> other.resembles(tier))
+                        .map(Tier::first)
+                        .anyMatch(web -> web.service().ports().containsAll(ports)
+                                && !worker.command().isEmpty()
+                                && !worker.command().equals(web.command())
+                                && ports.stream().noneMatch(port -> worker.command().contains(port.toString())));
+    }
+
     /** Returns the different ports of the members. */
     private List<Integer> addPort(Tier tier, List<ServiceClues> members) {
         if (guess.tiers().stream()
@@ -246,11 +260,7 @@ public final class SectionDraft {
         }
         boolean entry = tier.equals(guess.entry());
         boolean called = !TierCallGraph.uncalled(guess.tiers()).contains(tier);
-        // A worker often has the image of a web application, and with it a port that it never opens.
-        if (!entry
-                && !called
-                && tier.isApplication()
-                && tier.first().service().ports().isEmpty()) {
+        if (!entry && !called && tier.isApplication() && hasNoPortOfItsOwn(tier)) {
             lines.guessed("port", "none", "it serves no requests.");
             return List.of();
         }
