@@ -399,6 +399,17 @@ class ChaosContainersIT {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void an_outer_fault_that_is_closed_early_ends_with_the_inner_one() throws IOException {
+        try (var outer = CHAOS.inject("slow@db", "latencyMillis=500");
+                var inner = CHAOS.inject("connection:half-open@db")) {
+            outer.close();
+            assertThat(answers()).isFalse();
+        }
+        assertThat(pingMillis()).isLessThan(1000);
+    }
+
     private static long pingMillis() throws IOException {
         long began = Clock.system().nanos();
         send("PING");

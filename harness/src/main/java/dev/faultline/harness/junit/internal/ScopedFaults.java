@@ -13,6 +13,7 @@ import dev.faultline.harness.net.internal.Direction;
 import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,9 @@ public final class ScopedFaults {
         final List<Fault> met;
         final float toxicity;
         final int layer = injected++;
+
+        /** The heals of outer faults that wait for this one. */
+        final List<Supplier<String>> waiting = new ArrayList<>();
 
         Active(Fault fault, float toxicity) {
             this.fault = fault;
@@ -96,7 +100,7 @@ public final class ScopedFaults {
             selectLayer(added, added.toxicity);
             Injection injection = field.among(added).inject(fault);
             long provableAt = field.clock().nanos() + (fault.cut().isEmpty() ? 0 : CUT_MIN.toNanos());
-            return () -> heal(added, injection, provableAt);
+            return () -> end(added, () -> heal(added, injection, provableAt));
         } catch (RuntimeException e) {
             throw failed(added, "could not be injected", e);
         }
@@ -121,6 +125,26 @@ public final class ScopedFaults {
                 ClientProxies.of(system.network, node, Direction.BOTH).selectLayer(of.layer, toxicity);
             }
         }
+    }
+
+    /**
+     * The proof of an outer fault lifts the inner ones from the test connections. One that breaks them could then not be proved, so the
+     * outer fault waits for its end.
+     */
+    private synchronized String end(Active ending, Supplier<String> heal) {
+        for (Active inner : active) {
+            if (inner.layer > ending.layer && conflict(inner.fault, ending.fault).isPresent()) {
+                inner.waiting.add(heal);
+                return message(ending, "lasts until the inner one ends", inner.fault.description());
+            }
+        }
+        List<String> proofs = new ArrayList<>();
+        try {
+            proofs.add(heal.get());
+        } finally {
+            ending.waiting.forEach(outer -> proofs.add(outer.get()));
+        }
+        return String.join("\n", proofs);
     }
 
     /** Heals even if the thread is interrupted, as by a test's timeout. */
