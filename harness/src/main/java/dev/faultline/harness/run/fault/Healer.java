@@ -187,7 +187,9 @@ final class Healer {
             return true;
         } catch (RuntimeException e) {
             LOG.warn("{}: heal attempt {} failed", window.planned.name(), window.healAttempts, e);
-            window.fail("heal attempt " + window.healAttempts + " failed: " + e.getMessage());
+            String reason = " failed: " + e.getMessage();
+            boolean repeated = String.valueOf(window.error).contains(reason);
+            window.fail("heal attempt " + window.healAttempts + (repeated ? " failed too" : reason));
             return false;
         }
     }

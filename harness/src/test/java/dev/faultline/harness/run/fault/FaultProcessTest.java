@@ -192,7 +192,7 @@ class FaultProcessTest {
         assertThat(last().healAttempts()).isEqualTo(5);
         assertThat(last().healEnd()).isNull();
         assertThat(Objects.requireNonNull(last().proof()).proved()).isTrue();
-        assertThat(last().error()).contains("heal attempt 5 failed");
+        assertThat(last().error()).contains("heal attempt 5 failed").containsOnlyOnce("failed: ");
     }
 
     @Test

@@ -45,6 +45,12 @@ final class CauseOrder {
         if (entries.stream().anyMatch(entry -> entry.cause().compareTo(Cause.INCIDENT) <= 0)) {
             entries.removeIf(entry -> entry.cause() == Cause.NO_EVIDENCE);
         }
+        // A system that began healthy and stayed down could not answer the requests that come only at the end.
+        if (entries.stream().anyMatch(entry -> entry.cause() == Cause.NOT_RECOVERED)
+                && entries.stream().noneMatch(entry -> entry.claim() == Claim.HEALTHY_START)) {
+            entries.sort(Comparator.comparing(
+                    entry -> entry.cause() == Cause.NEVER_SUCCEEDED ? Cause.NO_FINAL_READ : entry.cause()));
+        }
         machine.ifPresent(notice -> {
             Cause first = entries.get(0).cause();
             boolean explains =
