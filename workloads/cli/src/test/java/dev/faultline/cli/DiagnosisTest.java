@@ -161,5 +161,8 @@ class DiagnosisTest {
                         .takeWhile(line -> !line.startsWith("report:")))
                 .hasSizeLessThanOrEqualTo(12)
                 .anyMatch(line -> line.contains("--op-timeout"));
+        assertThat(String.join("\n", ended(0, "report latest --text").out()))
+                .as("the fault, and a line of each node, even if it logged nothing new")
+                .contains(" s F1: ", " s n1: ", " s n2: ", " s n3: ");
     }
 }

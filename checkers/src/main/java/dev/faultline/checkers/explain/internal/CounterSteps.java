@@ -52,7 +52,7 @@ final class CounterSteps {
         String returned = read.row() + " returned " + value + subject;
         return Optional.of(
                 value > most
-                        ? "An add was applied twice, or although it had failed: " + returned
+                        ? "An add was applied twice, or a failed one was applied: " + returned
                                 + ", but clients had added at most " + most + "."
                         : "A read missed acknowledged adds: " + returned + ", but clients had added at least " + least
                                 + ".");

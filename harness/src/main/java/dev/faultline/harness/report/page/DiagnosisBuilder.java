@@ -168,15 +168,27 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
                 op.id(), request, logs, why.trace().affected().size() - 1);
     }
 
-    /** Without an incident, the logs since the first fault are the best lead. A call-point search has too many faults for that. */
+    /** Without an incident, the faults and the logs since the first one are the best lead. A call-point search has too many faults for that. */
     private Stream<Item> notableLogs() {
         long from = run.faults().faults().stream()
                 .mapToLong(Window::injectStart)
                 .min()
                 .orElse(0);
-        return CallPointsRecord.isIn(new RunFolder(Path.of(run.path())))
-                ? Stream.empty()
-                : notable(from, run.end()).limit(ITEMS_MAX).map(this::logged);
+        if (CallPointsRecord.isIn(new RunFolder(Path.of(run.path())))) {
+            return Stream.empty();
+        }
+        Stream<Map.Entry<Long, Item>> faults = run.faults().faults().stream()
+                .limit(ITEMS_MAX)
+                .map(fault -> Map.entry(
+                        fault.injectStart(),
+                        item(new Moment(fault.injectStart()) + " " + fault.name(), run.names().in(fault.summary()))));
+        // A service that has stopped working logs no error, so its last line counts too.
+        Map<String, LogLine> last = logs().filter(line -> line.at() >= from && line.at() <= run.end())
+                .collect(Collectors.toMap(LogLine::source, line -> line, (earlier, later) -> later, TreeMap::new));
+        Stream<LogLine> lines = Stream.concat(notable(from, run.end()).limit(ITEMS_MAX), last.values().stream()).distinct();
+        return Stream.concat(faults, lines.map(line -> Map.entry(line.at(), logged(line))))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue);
     }
 
     /** Each node's first line of each kind that is new, a warning or an error. */

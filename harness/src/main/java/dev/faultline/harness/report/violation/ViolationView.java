@@ -104,7 +104,7 @@ public final class ViolationView {
                 && run.optionalFile(ShrinkOrigin::file, ShrinkOrigin.class).isEmpty()) {
             clues.add(new Line(
                     Diagnosis.NEXT,
-                    "Only a rerun proves a cause: `faultline shrink` removes the faults that this violation does not need.",
+                    "Only a rerun proves a cause: “faultline shrink” removes the faults that this violation does not need.",
                     false,
                     -1));
         }
