@@ -67,4 +67,10 @@ class ComposeStartIT {
                 .contains("store did not come up within 1 s (x-faultline.starts-within sets this limit):"
                         + " the system is not ready on n1 (nothing listens on port 2379)");
     }
+
+    @Test
+    void the_host_s_side_of_a_published_port_leads_to_the_container_s() throws IOException, InterruptedException {
+        assertThat(failedStart("db: {image: IMAGE, entrypoint: [sleep, infinity], ports: ['2379:3000']}", "starts-within: 1s"))
+                .contains("that is the host's port, so set port to 3000");
+    }
 }

@@ -88,7 +88,7 @@ public final class Telling {
         String expect = test.expect();
         if (expect != null) {
             boolean met = expect.equals(verdict.verdict());
-            console.line(met ? "as expected" : "expected " + expect.toUpperCase(Locale.ROOT));
+            console.line(met ? "the verdict is as expected" : "expected " + expect.toUpperCase(Locale.ROOT));
         }
         console.command("again:  " + LoadWaitsRecord.read(folder).withChosenRate(command));
     }

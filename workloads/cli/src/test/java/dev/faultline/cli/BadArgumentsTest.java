@@ -117,6 +117,7 @@ class BadArgumentsTest {
                     run --objective lost-writes<1%         | --objective: "1%" is not a valid bound for lost-writes (a whole number)
                     run --objective availability>=2        | --objective: "2" is not a valid bound for availability (a percentage up to 100%, such as 99.5%)
                     run --option reads=dirty               | --option reads: "dirty" is not allowed (linearizable, serializable)
+                    report --open                          | report: no option "--open". Open the printed report.html
                     run --option raeds=linearizable        | --option: no option "raeds" here
                     run --option ops-per-key=0             | --option ops-per-key: "0" is not allowed (a whole number, 1 or more)
                     run --option reads                     | --option

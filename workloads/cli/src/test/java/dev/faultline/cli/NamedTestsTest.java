@@ -176,6 +176,7 @@ class NamedTestsTest {
             b: {faults: [slow@db=2000]} | as in 'slow@db latencyMillis=2000'
             b: {faults: ["slow:client delay=2"]} | delay: no such field (latencyMillis
             b: {faults: ["slow:client latencyMillis=2s"]} | latencyMillis: must be a whole number
+            b: {faults: ["http:status@api/db=503"]} | or 'http@api/db status=503'
             b c: {}                     | a name must begin with a letter
         """)
     void a_mistake_in_any_test_is_rejected_with_its_line(String test, String error) throws IOException {
@@ -230,6 +231,8 @@ class NamedTestsTest {
     void tests_outside_the_section_are_rejected_with_their_place() throws IOException {
         assertThat(printed(254, "run", write("compose.yaml", COMPOSE + "tests: {mine: {}}")))
                 .contains("belongs under x-faultline");
+        assertThat(printed(254, "run", write("compose.yaml", COMPOSE + "  tests: [{name: mine}]")))
+                .contains("as in tests: {my-test: {");
         assertThat(printed(
                         254,
                         "run",

@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guests;
@@ -39,8 +40,18 @@ final class ReadinessCheck implements Check.Probe {
     public Optional<String> failure(Node node) throws Exception {
         Optional<Integer> port =
                 places.member(node.name()).ports().client().stream().findFirst();
-        Optional<String> closed =
-                port.isEmpty() ? Optional.empty() : Check.listensOn(port.get()).failure(node);
+        Optional<String> closed = port.isEmpty()
+                ? Optional.empty()
+                : Check.listensOn(port.get()).failure(node).map(why -> why + hint(places.on(node), port.get()));
         return closed.or(() -> Guests.of(cluster(node)).checkFailure(node));
+    }
+
+    /** The remedy if the user has taken the left side of a mapping such as {@code 8080:3000} for the port; otherwise empty. */
+    private static String hint(Service service, int port) {
+        return service.published().entrySet().stream()
+                .filter(mapping -> mapping.getValue().endsWith(":" + port) && !service.ports().contains(port))
+                .map(mapping -> "; that is the host's port, so set port to " + mapping.getKey())
+                .findFirst()
+                .orElse("");
     }
 }

@@ -275,7 +275,7 @@ record FaultKindResolver(TestSettings settings, SystemUnderTest system, int node
         throw new IllegalArgumentException(
                 "--faults: the weight of " + name + " must be 1 to " + Share.WEIGHT_MAX + ", not " + text
                         + (text.matches("\\d{3,}|\\d+m?s")
-                                ? "; a strength or a status follows a space, as in 'slow@db latencyMillis=2000'"
+                                ? "; a strength or a status follows a space, as in 'slow@db latencyMillis=2000' or 'http@api/db status=503'"
                                 : ""));
     }
 }
