@@ -1,6 +1,7 @@
 package dev.faultline.harness.store;
 
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.store.internal.ResultsDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -30,6 +31,7 @@ public record RunFolder(Path path) {
         Path parent = results.resolve(test);
         String stamp = STAMP.format(now);
         try {
+            ResultsDirectory.create(results);
             Files.createDirectories(parent);
             Path path = parent.resolve(stamp);
             for (int i = 2; !tryCreate(path); i++) {

@@ -77,4 +77,13 @@ class RunFolderTest {
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("cannot create a run directory in");
     }
+
+    @Test
+    void only_a_results_directory_that_is_created_for_a_run_ignores_itself_in_git() {
+        RunFolder.create(results.resolve("new"), "etcd-register", NOON);
+        create(NOON);
+
+        assertThat(results.resolve("new/.gitignore")).hasContent("*");
+        assertThat(results.resolve(".gitignore")).doesNotExist();
+    }
 }

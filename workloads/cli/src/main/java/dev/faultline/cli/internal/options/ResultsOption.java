@@ -2,6 +2,7 @@ package dev.faultline.cli.internal.options;
 
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.store.internal.ResultsDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,9 +50,7 @@ public final class ResultsOption {
     public Path writable() {
         Path results = folder();
         try {
-            if (!Files.isDirectory(results)) { // createDirectories rejects a symbolic link to a directory
-                Files.createDirectories(results);
-            }
+            ResultsDirectory.create(results);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "--results: cannot create the directory " + results + ": " + e.getMessage(), e);
