@@ -1,5 +1,6 @@
 package dev.faultline.harness.junit;
 
+import dev.faultline.harness.junit.internal.RunningTest;
 import dev.faultline.harness.option.Words;
 import java.lang.StackWalker.StackFrame;
 import java.lang.annotation.Annotation;
@@ -72,7 +73,7 @@ final class CallingMethod {
 
     private static String byBuild(Class<?> type, String method, long seed) {
         return RerunCommand.command(
-                type.getName(), method, "", seed, PropertySettings.module(), PropertySettings.top());
+                RunningTest.heirOf(type), method, "", seed, PropertySettings.module(), PropertySettings.top());
     }
 
     /** The program's arguments are not known here. {@link Chaos} reads the seed from the property. */
