@@ -1,5 +1,7 @@
 package dev.faultline.harness.junit;
 
+import dev.faultline.harness.junit.internal.PropertySettings;
+import dev.faultline.harness.junit.internal.RerunCommand;
 import dev.faultline.harness.junit.internal.RunningTest;
 import dev.faultline.harness.option.Words;
 import java.lang.StackWalker.StackFrame;

@@ -8,6 +8,7 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.junit.internal.LambdaWorkload;
+import dev.faultline.harness.junit.internal.PropertySettings;
 import dev.faultline.harness.junit.internal.SharedClient;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;

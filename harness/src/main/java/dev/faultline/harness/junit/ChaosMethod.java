@@ -3,6 +3,8 @@ package dev.faultline.harness.junit;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.generator.Pacing;
+import dev.faultline.harness.junit.internal.PropertySettings;
+import dev.faultline.harness.junit.internal.RerunCommand;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;

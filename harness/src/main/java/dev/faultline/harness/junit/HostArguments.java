@@ -1,5 +1,6 @@
 package dev.faultline.harness.junit;
 
+import dev.faultline.harness.junit.internal.PropertySettings;
 import dev.faultline.harness.option.Words;
 import java.util.LinkedHashMap;
 import java.util.List;

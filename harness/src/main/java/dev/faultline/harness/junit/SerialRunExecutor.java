@@ -3,6 +3,7 @@ package dev.faultline.harness.junit;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.Lacking;
+import dev.faultline.harness.junit.internal.PropertySettings;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.plugin.internal.Plugins;

@@ -1,5 +1,6 @@
 package dev.faultline.harness.junit;
 
+import dev.faultline.harness.junit.internal.PropertySettings;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
 import dev.faultline.harness.run.internal.results.TestHistoryRecorder.Ending;

@@ -2,6 +2,7 @@ package dev.faultline.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.junit.internal.RerunCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.faultline.harness.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.junit.internal.PropertySettings;
 import dev.faultline.harness.run.Test;
 import java.util.List;
 import java.util.Map;

@@ -2,20 +2,33 @@ package dev.faultline.cli;
 
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.cli.internal.run.NamedTestRunner;
+import dev.faultline.harness.junit.internal.PropertySettings;
+import dev.faultline.harness.junit.internal.RerunCommand;
+import dev.faultline.harness.junit.internal.RunningTest;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 
 /** Turns the named tests of a Compose file or of {@code faultline.yaml} into JUnit tests. */
 public final class NamedTests {
+    private static final Pattern COMMAND = Pattern.compile("(.*?)faultline run .+ --seed (-?\\d+)(?: --results .+)?");
+
     private NamedTests() {}
 
     /**
      * The tests for a {@code @TestFactory}. Each fails whenever {@code faultline run FILE NAME} would. Runs are stored in the directory
-     * that the system property {@code faultline.results} names, or else in {@code results}.
+     * that the system property {@code faultline.results} names, or else in {@code results}. To repeat a run,
+     * {@code faultline.matrix} chooses a test by its name, and {@code faultline.seed} gives its seed.
      *
      * @param file relative to the working directory, which under Maven is the module's directory
      * @throws IllegalArgumentException if the file has a mistake or no tests
@@ -25,24 +38,51 @@ public final class NamedTests {
     }
 
     static List<DynamicTest> in(String file, Path results) throws IOException {
-        List<DynamicTest> tests = new ArrayList<>();
-        NamedTestRunner.embedded(Path.of(file), results)
-                .forEach((name, run) -> tests.add(DynamicTest.dynamicTest(name, () -> requirePassed(run.call()))));
-        if (tests.isEmpty()) {
+        Map<String, Callable<TestCase>> runs = NamedTestRunner.embedded(Path.of(file), results, PropertySettings.seed());
+        if (runs.isEmpty()) {
             throw new IllegalArgumentException(file + ": does not exist or has no tests");
         }
+        // Any other value may be meant for another file or for a @Matrix, and must not leave a test out.
+        PropertySettings.matrix()
+                .filter(runs::containsKey)
+                .ifPresent(name -> runs.keySet().retainAll(Set.of(name)));
+        Optional<RunningTest> factory = RunningTest.current();
+        // Maven reports a test by its name only if its source is not the factory's method.
+        URI source = Path.of(file.split(",", 2)[0]).toUri();
+        List<DynamicTest> tests = new ArrayList<>();
+        runs.forEach((name, run) ->
+                tests.add(DynamicTest.dynamicTest(name, source, () -> requirePassed(run.call(), factory))));
         return tests;
     }
 
-    private static void requirePassed(TestCase test) {
+    private static void requirePassed(TestCase test, Optional<RunningTest> factory) {
         Assumptions.assumeTrue(test.status() != TestCase.Status.SKIPPED, test.headline());
         if (test.status() != TestCase.Status.PASSED) {
+            String byBuild = factory.flatMap(method -> byBuild(test, method))
+                    .map(command -> command + "\nor:     ")
+                    .orElse("");
             throw new AssertionError(String.join(
                     "\n",
                     test.headline(),
                     String.join("\n", test.details()),
                     "report: " + test.report(),
-                    "again:  " + test.command()));
+                    "again:  " + byBuild + test.command()));
         }
+    }
+
+    /** The command of Maven or Gradle, with the variables and the seed of the one that Faultline gave. */
+    private static Optional<String> byBuild(TestCase test, RunningTest factory) {
+        Matcher own = COMMAND.matcher(test.command());
+        if (!own.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(own.group(1)
+                + RerunCommand.command(
+                        factory.type(),
+                        factory.method(),
+                        test.name(),
+                        Long.parseLong(own.group(2)),
+                        PropertySettings.module(),
+                        PropertySettings.top()));
     }
 }

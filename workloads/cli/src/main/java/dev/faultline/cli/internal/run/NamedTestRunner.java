@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.ParseResult;
@@ -108,8 +109,13 @@ public final class NamedTestRunner {
         }
     }
 
-    /** The validated tests of a file, by name. Each call runs its test once, and leaves the JVM's logging and exit code alone. */
-    public static Map<String, Callable<TestCase>> embedded(Path file, Path results) throws IOException {
+    /**
+     * The validated tests of a file, by name. Each call runs its test once, and leaves the JVM's logging and exit code alone.
+     *
+     * @param seed replaces the tests' own, like {@code --seed}
+     */
+    public static Map<String, Callable<TestCase>> embedded(Path file, Path results, Optional<Long> seed)
+            throws IOException {
         Map<String, Callable<TestCase>> tests = new LinkedHashMap<>();
         for (ChosenNamedTest test : ChosenNamedTest.allIn(file)) {
             if (test.skipped().isPresent()) {
@@ -119,6 +125,7 @@ public final class NamedTestRunner {
             RunCommand run = test.toRun(List.of(), new ClassPathOption());
             run.results.given = results;
             run.embedded = true;
+            seed.ifPresent(given -> run.options.seed = given);
             tests.put(test.name(), () -> {
                 List<TestCase> ended = new ArrayList<>();
                 run.reporting = any -> results(test, test.name(), run, ended::add);

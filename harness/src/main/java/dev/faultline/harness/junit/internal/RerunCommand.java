@@ -1,4 +1,4 @@
-package dev.faultline.harness.junit;
+package dev.faultline.harness.junit.internal;
 
 import dev.faultline.harness.option.Words;
 import java.nio.file.Files;
@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Builds the command that reruns a test method with the same seed, from the project's root directory. */
-final class RerunCommand {
+public final class RerunCommand {
     private RerunCommand() {}
 
     /**
@@ -19,7 +19,7 @@ final class RerunCommand {
      * @param method the method's name; empty for the whole class
      * @param matrix the name of the combination to run; empty for none
      */
-    static String command(String type, String method, String matrix, long seed, Path module, Path top) {
+    public static String command(String type, String method, String matrix, long seed, Path module, Path top) {
         boolean gradle = PropertySettings.property("org.gradle.test.worker").isPresent()
                 || (hasScript(module, "build") && !Files.exists(module.resolve("pom.xml")));
         return gradle ? gradle(type, method, matrix, seed, module) : maven(type, method, matrix, seed, module, top);

@@ -1,4 +1,4 @@
-package dev.faultline.harness.junit;
+package dev.faultline.harness.junit.internal;
 
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads Faultline's system properties and locates the project's directories. */
-final class PropertySettings {
-    /** The seed that {@link Seeds} gave the running method. JUnit may call a method with a timeout on a new thread. */
-    static final ThreadLocal<Long> SEED_OF_METHOD = new InheritableThreadLocal<>();
+public final class PropertySettings {
+    /** The seed that {@code @Seeds} gave the running method. JUnit may call a method with a timeout on a new thread. */
+    public static final ThreadLocal<Long> SEED_OF_METHOD = new InheritableThreadLocal<>();
 
     private PropertySettings() {}
 
@@ -20,7 +20,7 @@ final class PropertySettings {
      *
      * @throws IllegalArgumentException if it is not a number
      */
-    static Optional<Long> seed() {
+    public static Optional<Long> seed() {
         return repeated("seed").map(text -> {
             try {
                 return Long.parseLong(text);
@@ -32,7 +32,7 @@ final class PropertySettings {
     }
 
     /** Adds {@code faultline.rate} to a test that states no rate, which repeats a run whose rate was lowered. */
-    static TestSettings withRate(TestSettings test) {
+    public static TestSettings withRate(TestSettings test) {
         return repeated("rate")
                 .filter(any -> !test.has(Setting.RATE))
                 .map(rate -> test.withText(Setting.RATE, rate))
@@ -40,21 +40,21 @@ final class PropertySettings {
     }
 
     /** {@code faultline.matrix}: the one combination to run. */
-    static Optional<String> matrix() {
+    public static Optional<String> matrix() {
         return repeated("matrix");
     }
 
     /** {@code faultline.docker=required}: whether a test fails, instead of being skipped, without Docker. */
-    static boolean dockerRequired() {
+    public static boolean dockerRequired() {
         return property("faultline.docker").filter("required"::equals).isPresent();
     }
 
     /**
-     * {@code faultline.verdict=ignored}: whether every test acts as if it had {@link IgnoreVerdict}.
+     * {@code faultline.verdict=ignored}: whether every test acts as if it had {@code @IgnoreVerdict}.
      *
      * @throws IllegalArgumentException if the value is unknown
      */
-    static boolean verdictIgnored() {
+    public static boolean verdictIgnored() {
         String value = property("faultline.verdict").orElse("checked");
         if (!value.equals("checked") && !value.equals("ignored")) {
             throw new IllegalArgumentException("faultline.verdict: must be checked or ignored, not \"" + value + "\"");
@@ -63,17 +63,17 @@ final class PropertySettings {
     }
 
     /** {@code faultline.results}, or {@code results} at the top of the project. */
-    static Path results() {
+    public static Path results() {
         return top().resolve(property("faultline.results").orElse("results"));
     }
 
     /** The folder of the Maven module whose tests run; the working directory without Maven. */
-    static Path module() {
+    public static Path module() {
         return Path.of(property("basedir").orElse("")).toAbsolutePath().normalize();
     }
 
     /** Finds the project's root by walking up for as long as the parent directory has a {@code pom.xml}. */
-    static Path top() {
+    public static Path top() {
         Path top = module();
         for (@Nullable Path parent = top.getParent();
                 parent != null && Files.exists(parent.resolve("pom.xml"));
@@ -90,7 +90,7 @@ final class PropertySettings {
                 .filter(value -> !value.isBlank());
     }
 
-    static Optional<String> property(String name) {
+    public static Optional<String> property(String name) {
         return Optional.ofNullable(System.getProperty(name)).filter(value -> !value.isBlank());
     }
 }
