@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.internal.LineSplitter;
+import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.internal.LogLineClassifier.Level;
 import dev.faultline.harness.internal.TimestampedLogWriter;
@@ -15,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -48,14 +50,16 @@ final class LogReader {
     private long lines;
     private long skipped;
 
-    private LogReader(ReportInput run, String file, String source, LogSelection selection) {
+    private LogReader(ReportInput run, String file, String source, LogSelection selection, Duration ahead) {
         this.file = file;
         this.source = source;
         this.selection = selection;
         this.quotes = source.equals(LogLine.HARNESS) ? List.of() : quotes(run);
         // Faultline's own log has the real time, which says nothing about the simulated one.
         this.clock = new LogTimestamps(
-                run.simulated() && source.equals(LogLine.HARNESS) ? Optional.empty() : run.origin(),
+                run.simulated() && source.equals(LogLine.HARNESS)
+                        ? Optional.empty()
+                        : run.origin().map(origin -> origin.plus(ahead)),
                 run.end(),
                 run.faults().faults().stream()
                         .filter(fault ->
@@ -72,7 +76,7 @@ final class LogReader {
             Path path = folder.path().resolve(stored.name());
             Optional<String> source = path.equals(folder.log()) ? Optional.of(LogLine.HARNESS) : source(stored.name());
             if (source.isPresent() && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-                LogReader reader = new LogReader(run, stored.name(), source.get(), selection);
+                LogReader reader = new LogReader(run, stored.name(), source.get(), selection, LogClockOffset.of(path));
                 try {
                     eachLine(path, reader::add);
                     reader.offer();

@@ -2,6 +2,7 @@ package dev.faultline.harness.report.stored;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
@@ -89,8 +90,8 @@ public final class PostFaultErrorFinder {
                                 folder.path().toRealPath().relativize(log).toString())
                         .map(node -> names.groupOf(node).orElse(names.of(node)));
                 if (source.isPresent()) {
-                    LogTimestamps clock = new LogTimestamps(
-                            Optional.of(Instant.parse(test.startedAt())), Long.MAX_VALUE / 2, List.of());
+                    Instant origin = Instant.parse(test.startedAt()).plus(LogClockOffset.of(log));
+                    LogTimestamps clock = new LogTimestamps(Optional.of(origin), Long.MAX_VALUE / 2, List.of());
                     LogReader.eachLine(
                             log,
                             (line, time) -> lines.add(source.get(), clock.next(line, time), clock.withoutTime(line)));

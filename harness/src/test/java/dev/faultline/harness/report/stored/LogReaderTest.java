@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.LogLineClassifier.Level;
 import dev.faultline.harness.internal.TimestampedLogLine;
 import dev.faultline.harness.internal.TimestampedLogWriter;
@@ -21,6 +22,7 @@ import dev.faultline.harness.store.VerdictRecord.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,5 +197,12 @@ class LogReaderTest {
                                 .toArray(String[]::new))
                         .lines())
                 .hasSize(3_300);
+    }
+
+    @Test
+    void times_of_a_clock_that_was_ahead_are_moved_back() throws IOException {
+        LogClockOffset.store(log, Duration.ofSeconds(90));
+
+        assertThat(read("2026-11-23 00:01:35 a").lines().get(0).at()).isEqualTo(10 * SECOND);
     }
 }

@@ -2,13 +2,21 @@ package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.cluster.proxy.KernelClock;
+import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.ApplicationExceptionLog;
+import dev.faultline.harness.time.Clock;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +25,9 @@ import org.slf4j.LoggerFactory;
 final class LogCollection {
     private static final Logger LOG = LoggerFactory.getLogger(LogCollection.class);
 
+    /** A smaller offset between two clocks does not matter to a reader of logs. */
+    private static final Duration SAME_TIME = Duration.ofMillis(50);
+
     private LogCollection() {}
 
     /** A log that cannot be collected only causes a warning in the harness's log. */
@@ -24,10 +35,18 @@ final class LogCollection {
         List<Node> all = Stream.concat(cluster.nodes().stream(), cluster.spares().stream())
                 .distinct()
                 .toList();
+        // Containers share their engine's clock.
+        Duration ahead = cluster.clock(Clock.system()) instanceof KernelClock clock
+                ? all.stream()
+                        .flatMap(node -> wallClockAhead(node.shell(), clock).stream())
+                        .findFirst()
+                        .orElse(Duration.ZERO)
+                : Duration.ZERO;
         cluster.each(all, node -> {
             for (String log : system.logs()) {
                 try {
-                    NodeLogs.collect(system, cluster, node, log, folder.logs(node.name()));
+                    Path file = NodeLogs.collect(system, cluster, node, log, folder.logs(node.name()));
+                    LogClockOffset.store(file, ahead);
                 } catch (RuntimeException e) {
                     LOG.warn("{} of {} could not be collected", log, node, e);
                 }
@@ -44,10 +63,25 @@ final class LogCollection {
             cluster.each(guests.neighbours(), service -> {
                 try {
                     NodeLogs.collect(guests, service, folder.serviceLog(service));
+                    LogClockOffset.store(folder.serviceLog(service), ahead);
                 } catch (RuntimeException e) {
                     LOG.warn("the log of {} could not be collected", service, e);
                 }
             });
+        }
+    }
+
+    /** The offset of a node's time of day, or zero if the command's own duration explains it; empty without an answer. */
+    static Optional<Duration> wallClockAhead(Shell shell, Clock machine) {
+        try {
+            Instant asked = machine.wall();
+            long nanos = Long.parseLong(shell.exec("date", "+%s%N").orThrow().strip());
+            Duration error = Duration.between(asked, machine.wall()).dividedBy(2);
+            Duration ahead = Duration.between(asked.plus(error), Instant.ofEpochSecond(0, nanos));
+            return Optional.of(ahead.abs().compareTo(error.plus(SAME_TIME)) < 0 ? Duration.ZERO : ahead);
+        } catch (RuntimeException e) {
+            LOG.debug("a node does not report the time of day", e);
+            return Optional.empty();
         }
     }
 }
