@@ -83,24 +83,11 @@ public record RunFolder(Path path) {
             return;
         }
         try {
-            replace(test.resolve(link), path.getFileName());
-            replace(results.resolve(link), results.relativize(path.toAbsolutePath()));
-        } catch (IOException | UnsupportedOperationException e) {
+            ResultsDirectory.point(test.resolve(link), path.getFileName());
+            ResultsDirectory.point(results.resolve(link), results.relativize(path.toAbsolutePath()));
+        } catch (IOException e) {
             throw new IllegalStateException("cannot point " + link + " at " + path + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Replaces the link atomically, so that a concurrent run never finds it missing. */
-    private static void replace(Path link, Path target) throws IOException {
-        Path fresh = link.resolveSibling(
-                link.getFileName() + "." + ProcessHandle.current().pid());
-        Files.deleteIfExists(fresh);
-        Files.createSymbolicLink(fresh, target);
-        Files.move(
-                fresh,
-                link,
-                java.nio.file.StandardCopyOption.REPLACE_EXISTING,
-                java.nio.file.StandardCopyOption.ATOMIC_MOVE);
     }
 
     public Path test() {

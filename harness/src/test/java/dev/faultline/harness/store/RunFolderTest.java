@@ -3,12 +3,16 @@ package dev.faultline.harness.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.store.internal.ResultsDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,5 +89,19 @@ class RunFolderTest {
 
         assertThat(results.resolve("new/.gitignore")).hasContent("*");
         assertThat(results.resolve(".gitignore")).doesNotExist();
+    }
+
+    @Test
+    void without_links_a_text_file_names_the_run() throws IOException {
+        try (FileSystem noLinks = FileSystems.newFileSystem(results.resolve("disk.zip"), Map.of("create", "true"))) {
+            Path top = noLinks.getPath("/results");
+            RunFolder first = RunFolder.create(top, "etcd-register", NOON);
+            first.finished();
+            RunFolder second = RunFolder.create(top, "etcd-register", NOON.plusSeconds(1));
+
+            assertThat(ResultsDirectory.follow(top.resolve("latest"))).isEqualTo(first.path());
+            assertThat(ResultsDirectory.follow(top.resolve("etcd-register/current")))
+                    .isEqualTo(second.path());
+        }
     }
 }

@@ -6,9 +6,9 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerConfig;
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.internal.SlashPaths;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,10 +99,10 @@ public final class ImageProgram {
     }
 
     private static Optional<byte[]> file(DockerClient client, String container, String place) {
-        Path path = Path.of(place);
+        String path = place;
         for (int links = 0; links < LINKS_MAX; links++) {
             try (TarArchiveInputStream tar =
-                    new TarArchiveInputStream(client.copyArchiveFromContainerCmd(container, path.toString())
+                    new TarArchiveInputStream(client.copyArchiveFromContainerCmd(container, path)
                             .exec())) {
                 TarArchiveEntry entry = tar.getNextEntry();
                 if (entry == null || entry.isDirectory()) {
@@ -111,7 +111,7 @@ public final class ImageProgram {
                 if (!entry.isSymbolicLink()) {
                     return Optional.of(tar.readAllBytes());
                 }
-                path = path.resolveSibling(entry.getLinkName()).normalize();
+                path = SlashPaths.follow(path, entry.getLinkName());
             } catch (NotFoundException none) {
                 return Optional.empty();
             } catch (IOException e) {

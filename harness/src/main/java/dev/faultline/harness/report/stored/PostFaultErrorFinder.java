@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.LogLineClassifier;
+import dev.faultline.harness.internal.SlashPaths;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
@@ -87,7 +88,7 @@ public final class PostFaultErrorFinder {
                     .sorted()
                     .toList()) {
                 Optional<String> source = LogReader.source(
-                                folder.path().toRealPath().relativize(log).toString())
+                                SlashPaths.of(folder.path().toRealPath().relativize(log)))
                         .map(node -> names.groupOf(node).orElse(names.of(node)));
                 if (source.isPresent()) {
                     Instant origin = Instant.parse(test.startedAt()).plus(LogClockOffset.of(log));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Recovered;
 import dev.faultline.harness.internal.JsonMappers;
+import dev.faultline.harness.internal.SlashPaths;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
@@ -231,7 +232,7 @@ public final class RunReader {
             for (Path file : files.filter(path -> Files.isRegularFile(path) && !path.equals(label))
                     .sorted()
                     .toList()) {
-                found.add(new ReportInput.StoredFile(root.relativize(file).toString(), Files.size(file)));
+                found.add(new ReportInput.StoredFile(SlashPaths.of(root.relativize(file)), Files.size(file)));
             }
         } catch (IOException e) {
             gap(folder.path(), e);

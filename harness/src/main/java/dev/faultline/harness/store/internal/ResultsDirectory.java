@@ -1,11 +1,19 @@
 package dev.faultline.harness.store.internal;
 
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
+import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The directory that holds all runs. */
 public final class ResultsDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(ResultsDirectory.class);
+
     private ResultsDirectory() {}
 
     /** Creates the directory, and makes git ignore it. One that exists is the user's, and stays as it is. */
@@ -13,5 +21,37 @@ public final class ResultsDirectory {
         if (!Files.isDirectory(results)) { // createDirectories rejects a symbolic link to a directory
             Files.writeString(Files.createDirectories(results).resolve(".gitignore"), "*\n");
         }
+    }
+
+    /**
+     * Points a link such as {@code latest} at a run, atomically, so that a concurrent run never finds it missing. Where links
+     * cannot be created, as for most users of Windows, the file {@code latest.txt} holds the target instead.
+     */
+    public static void point(Path link, Path target) throws IOException {
+        Path fresh = link.resolveSibling(
+                link.getFileName() + "." + ProcessHandle.current().pid());
+        Files.deleteIfExists(fresh);
+        try {
+            Files.createSymbolicLink(fresh, target);
+            Files.move(fresh, link, REPLACE_EXISTING, ATOMIC_MOVE);
+            Files.deleteIfExists(textFor(link));
+        } catch (IOException | UnsupportedOperationException noLinks) {
+            LOG.debug("{} cannot be a link: {}", link, noLinks.toString());
+            Files.deleteIfExists(fresh);
+            Files.writeString(fresh, target + "\n");
+            Files.move(fresh, textFor(link), REPLACE_EXISTING, ATOMIC_MOVE);
+        }
+    }
+
+    /** The run that a text file names in place of this link, or else the path itself. */
+    public static Path follow(Path link) {
+        Path text = textFor(link);
+        return Files.isRegularFile(text)
+                ? link.resolveSibling(UncheckedIo.get("cannot read " + text, () -> Files.readString(text).strip()))
+                : link;
+    }
+
+    private static Path textFor(Path link) {
+        return link.resolveSibling(link.getFileName() + ".txt");
     }
 }

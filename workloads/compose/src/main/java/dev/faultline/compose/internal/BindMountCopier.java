@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.VolumeOptions;
+import dev.faultline.harness.internal.SlashPaths;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,7 +110,7 @@ final class BindMountCopier {
                     throw new IllegalArgumentException(source + " is larger than " + (BYTES_MAX >> 20)
                             + " MB: mount it with :ro, so that it need not be copied");
                 }
-                String path = file.equals(root) ? name : name + "/" + root.relativize(file);
+                String path = file.equals(root) ? name : name + "/" + SlashPaths.of(root.relativize(file));
                 tar.putArchiveEntry(entry(file, path, kind, access.isPresent() ? access.get() : access(file)));
                 if (kind.isRegularFile()) {
                     Files.copy(file, tar);

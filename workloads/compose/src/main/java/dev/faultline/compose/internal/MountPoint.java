@@ -2,6 +2,7 @@ package dev.faultline.compose.internal;
 
 import com.github.dockerjava.api.model.TmpfsOptions;
 import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.internal.SlashPaths;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -127,6 +128,6 @@ public record MountPoint(
         if (!target.startsWith("/")) {
             throw volume.wrong("\"" + target + "\" is not an absolute path in the container");
         }
-        return Path.of(target).normalize().toString();
+        return SlashPaths.normalize(target);
     }
 }

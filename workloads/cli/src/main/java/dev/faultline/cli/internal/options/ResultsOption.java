@@ -39,7 +39,8 @@ public final class ResultsOption {
     public Path run(@Nullable Path path) {
         Path named = path == null ? Path.of("current") : path;
         boolean link = named.equals(Path.of("latest")) || named.equals(Path.of("current"));
-        return link && !Files.exists(named) ? folder().resolve(named) : named;
+        Path place = link && !Files.exists(named) ? folder().resolve(named) : named;
+        return place.endsWith("latest") || place.endsWith("current") ? ResultsDirectory.follow(place) : place;
     }
 
     /**
