@@ -1,7 +1,6 @@
 package dev.faultline.harness.cluster.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.time.Clock;
@@ -46,10 +45,10 @@ public record ShortProcess(Shell.Result result, long nanos) {
             command.redirectInput(in.toFile()).redirectOutput(out.toFile()).redirectError(err.toFile());
             long began = Clock.system().nanos();
             Process process = command.start();
-            // Unix removes the files' names at once, so Ctrl-C leaves nothing behind.
-            try (InputStream output = Files.newInputStream(out, DELETE_ON_CLOSE);
-                    InputStream errors = Files.newInputStream(err, DELETE_ON_CLOSE)) {
-                Files.newInputStream(in, DELETE_ON_CLOSE).close();
+            // Unix removes the files' names at once, so Ctrl-C leaves nothing behind. Windows refuses until the end.
+            try (InputStream output = Files.newInputStream(out);
+                    InputStream errors = Files.newInputStream(err)) {
+                List.of(in, out, err).forEach(file -> file.toFile().delete());
                 int exit = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS) ? process.exitValue() : TIMED_OUT;
                 long nanos = Clock.system().nanos() - began;
                 return new ShortProcess(

@@ -2,6 +2,7 @@ package dev.faultline.harness.system.internal;
 
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.internal.DaemonThreads;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -39,6 +40,9 @@ final class ProcessGroupRunner {
 
     static Shell.Result run(List<String> command, Path directory, Map<String, String> variables, Duration timeout)
             throws IOException, InterruptedException {
+        if (File.separatorChar != '/') {
+            throw new IOException("a command on this machine needs bash; use WSL2, or run the command in a service");
+        }
         ProcessBuilder builder = new ProcessBuilder("bash", "-c", SCRIPT, "bash")
                 .directory(directory.toAbsolutePath().toFile());
         builder.command().addAll(command);

@@ -2,7 +2,6 @@ package dev.faultline.nodeimage.provision;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -25,15 +24,14 @@ final class LocalMachine implements Machine {
         try {
             // Output goes to files instead of pipes, so nothing has to drain it, and a daemon that the command leaves
             // behind cannot hold a pipe open. The files are unlinked once the command starts, so they are freed even if
-            // this process is killed.
+            // this process is killed. Windows cannot delete a file that a process has open.
             Path out = Files.createTempFile("faultline", ".out");
             Path err = Files.createTempFile("faultline", ".err");
             try (FileChannel output = FileChannel.open(out);
                     FileChannel complained = FileChannel.open(err)) {
                 return run(command, out, err, output, complained);
             } finally {
-                Files.deleteIfExists(out);
-                Files.deleteIfExists(err);
+                unlink(out, err);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -43,7 +41,6 @@ final class LocalMachine implements Machine {
     private CommandResult run(CommandSpec command, Path out, Path err, FileChannel output, FileChannel complained)
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command.words())
-                .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         builder.environment().put("LC_ALL", "C");
@@ -55,8 +52,8 @@ final class LocalMachine implements Machine {
             return new CommandResult(
                     CommandResult.NOT_FOUND, "", command.words().get(0) + ": not found");
         }
-        Files.delete(out);
-        Files.delete(err);
+        process.getOutputStream().close();
+        unlink(out, err);
         long started = nanos();
         // Kill the command when the JVM shuts down. Detached daemons are no longer its descendants, and survive.
         Thread alongWithUs = new Thread(() -> kill(process), "faultline-command");
@@ -71,6 +68,16 @@ final class LocalMachine implements Machine {
                 ended ? process.exitValue() : CommandResult.TIMED_OUT, text(output), text(complained));
         log.debug("{} -> {} after {} ms", command, result.exit(), (nanos() - started) / 1_000_000);
         return result;
+    }
+
+    private static void unlink(Path... files) {
+        for (Path file : files) {
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException stillOpen) {
+                log.debug("{} cannot be deleted now", file);
+            }
+        }
     }
 
     private static boolean await(Process process, CommandSpec command, FileChannel out, FileChannel err)

@@ -77,4 +77,10 @@ class LocalMachineTest {
     void a_path_that_is_not_there_yet_has_the_room_of_its_nearest_parent() {
         assertThat(machine.freeBytes(Path.of("/tmp/not/there/yet"))).isPositive();
     }
+
+    @Test
+    void a_command_finds_its_input_empty() {
+        assertThat(machine.run(CommandSpec.of("sort").within(Duration.ofSeconds(20))))
+                .isEqualTo(new CommandResult(0, "", ""));
+    }
 }
