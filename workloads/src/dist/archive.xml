@@ -17,6 +17,15 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>src/dist/faultline.cmd</source>
+      <lineEnding>crlf</lineEnding>
+    </file>
+    <file>
+      <source>src/dist/faultline.cmd</source>
+      <outputDirectory>bin</outputDirectory>
+      <lineEnding>crlf</lineEnding>
+    </file>
+    <file>
       <source>target/faultline.bash</source>
       <outputDirectory>completion</outputDirectory>
     </file>

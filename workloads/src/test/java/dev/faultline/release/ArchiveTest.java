@@ -66,4 +66,18 @@ class ArchiveTest {
                         .exitsWith(254))
                 .isEqualTo("release: " + message + "\n");
     }
+
+    @Test
+    void a_checkout_for_windows_keeps_the_line_endings_of_scripts() throws Exception {
+        Files.copy(Manual.TOP.resolve(".gitattributes"), folder.resolve(".gitattributes"));
+        Path script = Files.writeString(folder.resolve("script"), "#!/bin/sh\n");
+
+        Finished.of(
+                        folder,
+                        Map.of(),
+                        List.of("sh", "-c", "git init && git add . && rm script && git -c core.autocrlf=true checkout script"))
+                .exitsWith(0);
+
+        assertThat(script).content().isEqualTo("#!/bin/sh\n");
+    }
 }
