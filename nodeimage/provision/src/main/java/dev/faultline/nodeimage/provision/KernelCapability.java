@@ -3,7 +3,7 @@ package dev.faultline.nodeimage.provision;
 import java.util.Collection;
 import java.util.List;
 
-/** A kernel capability that faults need. The script {@code faultline-trial} in the node image probes each one. */
+/** A kernel capability that faults need. {@link KernelProbe} probes each one. */
 enum KernelCapability {
     RULES(
             "rules",
@@ -30,6 +30,12 @@ enum KernelCapability {
             "the clock of a process can be skewed",
             "use another kernel, or allow containers to use ptrace",
             "clock"),
+    NUMGEN(
+            "numgen",
+            "numgen",
+            "nftables can select a share of the replies",
+            "load the kernel module nft_numgen, or use a kernel that has it",
+            "reply"),
     NETEM("netem", "netem", "tc can delay, duplicate and reorder packets (for manual use)", "", ""),
     TBF("tbf", "tbf", "tc can limit bandwidth (for manual use)", "", "");
 

@@ -38,8 +38,27 @@ final class KernelProbe {
             "--security-opt",
             "label=disable");
 
+    /**
+     * Adds a rule with nftables' expression {@code numgen}. The node image has no {@code nft}, so Debian's Perl sends the
+     * netlink messages, whose numbers are those of {@code linux/netfilter/nf_tables.h}. The kernel answers an error first,
+     * or else acknowledges the rule.
+     */
+    private static final String NUMGEN = """
+            perl -e '
+            sub field { pack "S S a* x!4", 4 + length $_[1], @_ }
+            sub message { pack "L S S L L C C n a*", 20 + length $_[3], $_[0], $_[1], 0, 0, $_[2], 0, 10, $_[3] }
+            ($table, $chain, $create, $acknowledge) = (field(1, "trial\\0"), "trial\\0", 0x401, 4);
+            $counter = field(1, pack "N", 1) . field(2, pack "N", 100) . field(3, pack "N", 0);
+            $rule = field(2, $chain) . field(4, field(1, field(1, "numgen\\0") . field(2, $counter)));
+            socket(NETLINK, 16, 3, 12) && syswrite(NETLINK, message(16, 1, 0, "")
+                . message(0xa00, $create, 2, $table) . message(0xa03, $create, 2, $table . field(3, $chain))
+                . message(0xa06, $create | $acknowledge, 2, $table . $rule) . message(17, 1, 0, ""))
+                && sysread(NETLINK, $answer, 4096) and $! = -unpack "x16 l", $answer;
+            print $! ? "numgen no nftables refuses a rule with numgen ($!)\\n" : "numgen ok\\n"'
+            """;
+
     /** This release's script, because the local image may be from another release. */
-    private static final String SCRIPT = NodeImage.CONTEXT.text("faultline-trial");
+    private static final String SCRIPT = NodeImage.CONTEXT.text("faultline-trial") + NUMGEN;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -132,4 +132,12 @@ class AbilitiesTest {
         assertThatThrownBy(() -> lacking(machine))
                 .hasMessage("testing the kernel in a container of faultline/node:2 did not finish within 60 s");
     }
+
+    @Test
+    void a_kernel_without_numgen_cannot_lose_replies() {
+        machine.on("docker run", trial("numgen no refused"));
+        assertThat(new Abilities(machine).lacking(List.of("reply")))
+                .containsOnlyKeys("reply")
+                .containsEntry("reply", "refused; load the kernel module nft_numgen, or use a kernel that has it");
+    }
 }

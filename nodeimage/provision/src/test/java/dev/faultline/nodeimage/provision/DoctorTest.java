@@ -67,6 +67,7 @@ class DoctorTest {
                         "reset",
                         "fuse",
                         "clock",
+                        "numgen",
                         "netem",
                         "tbf");
     }
