@@ -5,6 +5,7 @@ import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -137,17 +138,26 @@ public final class TemporaryFolder implements AutoCloseable {
             if (removedAtTheEnd) {
                 Runtime.getRuntime().removeShutdownHook(atTheEnd);
             }
-            FileTrees.delete(path);
-            synchronized (OURS) {
-                FileChannel lock = OURS.remove(path);
-                if (lock != null) {
-                    lock.close();
-                }
+            try {
+                FileTrees.delete(path);
+            } catch (DirectoryNotEmptyException e) {
+                unlock(); // Windows lists a deleted file until it is closed.
+                FileTrees.delete(path);
             }
+            unlock();
         } catch (IllegalStateException e) {
             LOG.debug("the process is already exiting; its shutdown hook removes the directory", e);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot remove " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void unlock() throws IOException {
+        synchronized (OURS) {
+            FileChannel lock = OURS.remove(path);
+            if (lock != null) {
+                lock.close();
+            }
         }
     }
 
