@@ -1,7 +1,7 @@
 package dev.faultline.harness.store;
 
+import dev.faultline.harness.internal.ResultsDirectory;
 import dev.faultline.harness.internal.UncheckedIo;
-import dev.faultline.harness.store.internal.ResultsDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

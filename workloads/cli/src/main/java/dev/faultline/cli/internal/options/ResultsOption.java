@@ -1,8 +1,8 @@
 package dev.faultline.cli.internal.options;
 
 import dev.faultline.cli.internal.console.PathFormat;
+import dev.faultline.harness.internal.ResultsDirectory;
 import dev.faultline.harness.option.Words;
-import dev.faultline.harness.store.internal.ResultsDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

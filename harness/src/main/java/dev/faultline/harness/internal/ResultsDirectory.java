@@ -1,9 +1,8 @@
-package dev.faultline.harness.store.internal;
+package dev.faultline.harness.internal;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
-import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
