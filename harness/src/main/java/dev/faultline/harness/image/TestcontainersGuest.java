@@ -9,6 +9,7 @@ import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guest;
+import dev.faultline.harness.internal.TestcontainersInternals;
 import dev.faultline.harness.secret.Secrets;
 import java.util.HashMap;
 import java.util.Optional;

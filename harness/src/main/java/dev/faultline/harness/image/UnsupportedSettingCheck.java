@@ -4,6 +4,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Ports;
 import dev.faultline.checkers.internal.BadInputException;
+import dev.faultline.harness.internal.TestcontainersInternals;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;

@@ -66,6 +66,7 @@ public final class ChaosContainers {
     private final ProxiedTestContainers containers = new ProxiedTestContainers(ChaosContainers::images);
     private final ContainerGroups groups = new ContainerGroups();
     private @Nullable ScopedFaults blockFaults;
+    private Runnable awaitRestarts = () -> {};
     private volatile @Nullable ChaosApplication<?> restartable;
     private volatile boolean callTrapArmed;
 
@@ -152,9 +153,21 @@ public final class ChaosContainers {
             return injectAtCall(fault, List.of(fields));
         }
         if (blockFaults == null || !blockFaults.isAnyActive()) {
-            blockFaults = new ScopedFaults(containers.system(groups));
+            AttachedSystem system = containers.system(groups);
+            system.watchRestarts();
+            awaitRestarts = system::awaitRestarts;
+            blockFaults = new ScopedFaults(system);
         }
-        return new InjectedFault(blockFaults.inject(fault, List.of(fields)));
+        ScopedFaults faults = blockFaults;
+        Runnable afterLastHeal = awaitRestarts;
+        Supplier<String> heal = faults.inject(fault, List.of(fields));
+        return new InjectedFault(() -> {
+            String proof = heal.get();
+            if (!faults.isAnyActive()) {
+                afterLastHeal.run();
+            }
+            return proof;
+        });
     }
 
     private InjectedFault injectAtCall(String trap, List<String> fields) {

@@ -13,8 +13,8 @@ public final class InjectedFault implements AutoCloseable {
     }
 
     /**
-     * Heals the fault and prints its proof. After the last active fault, restarted programs listen on their ports again.
-     * A second call does nothing.
+     * Heals the fault and prints its proof. After the last active fault, restarted programs listen on their ports again,
+     * and get 60 seconds to pass their container's health check and wait strategy. A second call does nothing.
      *
      * @throws AssertionError if the fault was not proved or could not be healed
      */

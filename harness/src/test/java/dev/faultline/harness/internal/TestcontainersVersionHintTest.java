@@ -30,7 +30,7 @@ class TestcontainersVersionHintTest {
     void a_renamed_field_is_reported_with_both_versions() throws Exception {
         ClassLoader other = new OtherVersion();
         Class<?> strategy = other.loadClass("org.testcontainers.containers.wait.strategy.WaitAllStrategy");
-        Method parts = other.loadClass("dev.faultline.harness.image.TestcontainersInternals")
+        Method parts = other.loadClass("dev.faultline.harness.internal.TestcontainersInternals")
                 .getDeclaredMethod("parts", strategy);
 
         assertThatThrownBy(() -> ReflectionSupport.invokeMethod(parts, null, ReflectionSupport.newInstance(strategy)))

@@ -13,6 +13,8 @@ import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.internal.TimestampedLogLine;
 import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.run.internal.settings.Setting;
+import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.HasClock;
 import dev.faultline.harness.system.HasLeader;
 import dev.faultline.harness.system.KeepsLog;
@@ -54,6 +56,8 @@ public class AttachedSystem
     final Topology topology;
     private volatile Supplier<Optional<Restartable>> application = Optional::empty;
     private final Map<String, Baseline> baselines = new ConcurrentHashMap<>();
+    private final Map<String, RestartWait> restartWaits = new ConcurrentHashMap<>();
+    private volatile boolean watchesRestarts;
 
     /**
      * A container at the start of the run.
@@ -198,8 +202,30 @@ public class AttachedSystem
             int now =
                     Integer.parseInt(node.shell().exec("date", "+%s").orThrow().strip());
             baselines.put(node.name(), new Baseline(on(node).openPorts(), now));
+            if (watchesRestarts) {
+                restartWaits.put(node.name(), new RestartWait(on(node).container()));
+            }
+        } else {
+            Optional.ofNullable(restartWaits.get(node.name())).ifPresent(RestartWait::restarting);
         }
         on(node).keeper().start();
+    }
+
+    /** Prepares for {@link #awaitRestarts}. A run needs neither, because its clients keep trying during the recovery. */
+    public void watchRestarts() {
+        watchesRestarts = true;
+    }
+
+    /** A timeout fails no test, because some wait strategies describe only a container's first start. */
+    public void awaitRestarts() {
+        Duration limit = TestSettings.DEFAULTS.get(Setting.RECOVERY_TIME);
+        long deadline = clock.nanos() + limit.toNanos();
+        restartWaits.forEach((node, wait) -> {
+            if (!wait.await(Duration.ofNanos(deadline - clock.nanos()))) {
+                System.out.println("warning: " + topology.nameOf(node) + " did not pass its health check or wait"
+                        + " strategy after its restart; the limit is " + limit.toSeconds() + " s");
+            }
+        });
     }
 
     /** The default start-up timeout of Testcontainers, since a restart runs the whole entry point again. */

@@ -1,6 +1,5 @@
-package dev.faultline.harness.image;
+package dev.faultline.harness.internal;
 
-import dev.faultline.harness.internal.TestcontainersVersionHint;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -16,31 +15,32 @@ import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.containers.wait.strategy.HostPortWaitStrategy;
+import org.testcontainers.containers.wait.strategy.LogMessageWaitStrategy;
 import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
 import org.testcontainers.containers.wait.strategy.WaitStrategy;
 import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.images.builder.Transferable;
 
 /** Reads the private members of Testcontainers by reflection. */
-final class TestcontainersInternals {
+public final class TestcontainersInternals {
     private TestcontainersInternals() {}
 
     /** The image's name in the user's configured registry. The public accessor would pull the image immediately. */
-    static String image(GenericContainer<?> container) {
+    public static String image(GenericContainer<?> container) {
         return String.valueOf(call(RemoteDockerImage.class, "getImageName", container.getImage()));
     }
 
     /** Lets a product-specific container class add the settings that it needs. */
-    static void configure(GenericContainer<?> container) {
+    public static void configure(GenericContainer<?> container) {
         call(GenericContainer.class, "configure", container);
     }
 
-    static WaitStrategy waitStrategy(GenericContainer<?> container) {
+    public static WaitStrategy waitStrategy(GenericContainer<?> container) {
         return (WaitStrategy) Objects.requireNonNull(call(GenericContainer.class, "getWaitStrategy", container));
     }
 
     /** Zero for a strategy that does not extend one of Testcontainers' classes. */
-    static Duration startupTimeout(WaitStrategy strategy) {
+    public static Duration startupTimeout(WaitStrategy strategy) {
         Duration timeout = null;
         if (strategy instanceof WaitAllStrategy) {
             timeout = get(WaitAllStrategy.class, "timeout", Duration.class, strategy);
@@ -52,23 +52,27 @@ final class TestcontainersInternals {
 
     /** The content to copy into the container that does not come from files, with its destination paths. */
     @SuppressWarnings("unchecked")
-    static Map<Transferable, String> copies(GenericContainer<?> container) {
+    public static Map<Transferable, String> copies(GenericContainer<?> container) {
         return Objects.requireNonNull(
                 get(GenericContainer.class, "copyToTransferableContainerPathMap", Map.class, container));
     }
 
     /** The ports that the strategy waits for; empty means all exposed ports. */
-    static List<Integer> ports(HostPortWaitStrategy strategy) {
+    public static List<Integer> ports(HostPortWaitStrategy strategy) {
         int[] ports = get(HostPortWaitStrategy.class, "ports", int[].class, strategy);
         return ports == null ? List.of() : Arrays.stream(ports).boxed().toList();
     }
 
     @SuppressWarnings("unchecked")
-    static List<WaitStrategy> parts(WaitAllStrategy strategy) {
+    public static List<WaitStrategy> parts(WaitAllStrategy strategy) {
         return Objects.requireNonNull(get(WaitAllStrategy.class, "strategies", List.class, strategy));
     }
 
-    static ExecResult result(int exit, String out, String err) {
+    public static String regularExpression(LogMessageWaitStrategy strategy) {
+        return Objects.requireNonNull(get(LogMessageWaitStrategy.class, "regEx", String.class, strategy));
+    }
+
+    public static ExecResult result(int exit, String out, String err) {
         try {
             Constructor<ExecResult> constructor =
                     open(ExecResult.class.getDeclaredConstructor(int.class, String.class, String.class));
