@@ -34,8 +34,10 @@ class PseudoTerminalTest {
               shift
             done
             exec %s -XX:TieredStopAtLevel=1 $properties -cp %s "$@"
-            """.formatted(Words.inShell(java), Words.inShell(System.getProperty("java.class.path"))));
-        String command = Files.readString(Path.of("../README.md")).split("```sh\n", 2)[1].split("```", 2)[0];
+            """.formatted(
+                        Words.inShell(java), Words.inShell(System.getProperty("java.class.path"))));
+        String command =
+                Files.readString(Path.of("../README.md")).split("```sh\n", 2)[1].split("```", 2)[0];
 
         Process run = checkout.start(List.of(
                 "script", "-qec", "stty cols " + columns + "; export TERM=xterm; bash " + command, "/dev/null"));

@@ -75,7 +75,10 @@ class ArchiveTest {
         Finished.of(
                         folder,
                         Map.of(),
-                        List.of("sh", "-c", "git init && git add . && rm script && git -c core.autocrlf=true checkout script"))
+                        List.of(
+                                "sh",
+                                "-c",
+                                "git init && git add . && rm script && git -c core.autocrlf=true checkout script"))
                 .exitsWith(0);
 
         assertThat(script).content().isEqualTo("#!/bin/sh\n");

@@ -47,8 +47,8 @@ class MavenZipSetUpTest {
                 </dependency></dependencies></dependencyManagement>
                 """);
         Files.createDirectory(top.resolve(".mvn"));
-        String settings = Files.writeString(folder.resolve("settings.xml"), "<settings/>")
-                .toString();
+        String settings =
+                Files.writeString(folder.resolve("settings.xml"), "<settings/>").toString();
 
         Finished.of(
                         top.resolve("service"),

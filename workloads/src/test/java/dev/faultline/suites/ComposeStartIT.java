@@ -70,7 +70,8 @@ class ComposeStartIT {
 
     @Test
     void the_host_s_side_of_a_published_port_leads_to_the_container_s() throws IOException, InterruptedException {
-        assertThat(failedStart("db: {image: IMAGE, entrypoint: [sleep, infinity], ports: ['2379:3000']}", "starts-within: 1s"))
+        assertThat(failedStart(
+                        "db: {image: IMAGE, entrypoint: [sleep, infinity], ports: ['2379:3000']}", "starts-within: 1s"))
                 .contains("that is the host's port, so set port to 3000");
     }
 }

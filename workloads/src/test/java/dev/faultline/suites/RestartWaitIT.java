@@ -8,7 +8,6 @@ import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.junit.ChaosContainers;
 import dev.faultline.harness.junit.internal.RestartWait;
 import dev.faultline.harness.run.Console;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,8 @@ class RestartWaitIT {
     private final ChaosContainers chaos = new ChaosContainers();
 
     private GenericContainer<?> server() {
-        String image = DockerSource.images(List.of(), new Console(System.out, false)).node(Optional.empty());
+        String image =
+                DockerSource.images(List.of(), new Console(System.out, false)).node(Optional.empty());
         return chaos.add("db", new GenericContainer<>(image))
                 .withExposedPorts(8080)
                 .withCreateContainerCmdModifier(command -> command.withEntrypoint("sh", "-c", SERVER));

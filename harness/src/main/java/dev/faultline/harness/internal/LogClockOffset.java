@@ -17,10 +17,12 @@ public final class LogClockOffset {
 
     /** Stores nothing for an offset of zero. */
     public static void store(Path log, Duration ahead) {
-        fileOf(log).filter(any -> !ahead.isZero()).ifPresent(file -> UncheckedIo.run("cannot write " + file, () -> {
-            Files.createDirectories(Objects.requireNonNull(file.getParent()));
-            Files.writeString(file, ahead.toNanos() / 1_000 + "\n");
-        }));
+        fileOf(log)
+                .filter(any -> !ahead.isZero())
+                .ifPresent(file -> UncheckedIo.run("cannot write " + file, () -> {
+                    Files.createDirectories(Objects.requireNonNull(file.getParent()));
+                    Files.writeString(file, ahead.toNanos() / 1_000 + "\n");
+                }));
     }
 
     /** Zero if no offset was stored, or its file is damaged. */

@@ -46,7 +46,8 @@ public final class ResultsDirectory {
     public static Path follow(Path link) {
         Path text = textFor(link);
         return Files.isRegularFile(text)
-                ? link.resolveSibling(UncheckedIo.get("cannot read " + text, () -> Files.readString(text).strip()))
+                ? link.resolveSibling(UncheckedIo.get(
+                        "cannot read " + text, () -> Files.readString(text).strip()))
                 : link;
     }
 

@@ -26,8 +26,8 @@ final class CommandPasswordFinder {
                     + ":(?!\\d{1,5}\\b(?!-)) *+" + SCHEME + "?+" + LITERAL;
 
     /** A value of ADO.NET or ODBC ends at a semicolon, unless it stands in braces or quotes. */
-    private static final String UP_TO_SEMICOLON =
-            " *= *+" + LITERAL + "(?:\\{((?:[^}\\n]|}}){1,500}+)}|\"((?:[^\"\\n]|\"\"){1,500}+)\"|([^;\"'\\n]{0,500}[^;\"'\\s]))";
+    private static final String UP_TO_SEMICOLON = " *= *+" + LITERAL
+            + "(?:\\{((?:[^}\\n]|}}){1,500}+)}|\"((?:[^\"\\n]|\"\"){1,500}+)\"|([^;\"'\\n]{0,500}[^;\"'\\s]))";
 
     /** The groups of each pattern are the alternative spellings of the password. */
     private static final List<Pattern> PATTERNS = Stream.of(

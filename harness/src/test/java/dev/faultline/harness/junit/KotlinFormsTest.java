@@ -15,7 +15,8 @@ class KotlinFormsTest {
         assertThat(Arrays.stream(Chaos.class.getMethods())
                         .filter(method -> method.getName().equals(name))
                         .flatMap(method -> Arrays.stream(method.getParameterTypes()[1].getMethods()))
-                        .filter(method -> Modifier.isAbstract(method.getModifiers()) && method.getParameterCount() == 1))
+                        .filter(method ->
+                                Modifier.isAbstract(method.getModifiers()) && method.getParameterCount() == 1))
                 .hasSize(1);
     }
 }

@@ -12,8 +12,8 @@ import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.Judge;
 import dev.faultline.harness.run.TestBuilder;
-import dev.faultline.harness.store.ClaimRecord.State;
 import dev.faultline.harness.store.ClaimRecord;
+import dev.faultline.harness.store.ClaimRecord.State;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
@@ -116,7 +116,12 @@ class EvidenceTableTest extends RunsWithRefusedWrites {
     void a_fixed_hold_of_just_the_recovery_time_needs_a_write() throws Exception {
         Writes readOnly = new Writes(write -> after(3, write) && !after(23.35, write));
 
-        assertThat(run(readOnly, test -> kills(test).faultHold(Duration.ofSeconds(20)).timeLimit(Duration.ofSeconds(30)), 1)
+        assertThat(run(
+                                readOnly,
+                                test -> kills(test)
+                                        .faultHold(Duration.ofSeconds(20))
+                                        .timeLimit(Duration.ofSeconds(30)),
+                                1)
                         .sentence())
                 .contains("only reads succeeded during F1");
     }

@@ -38,7 +38,8 @@ public final class NamedTests {
     }
 
     static List<DynamicTest> in(String file, Path results) throws IOException {
-        Map<String, Callable<TestCase>> runs = NamedTestRunner.embedded(Path.of(file), results, PropertySettings.seed());
+        Map<String, Callable<TestCase>> runs =
+                NamedTestRunner.embedded(Path.of(file), results, PropertySettings.seed());
         if (runs.isEmpty()) {
             throw new IllegalArgumentException(file + ": does not exist or has no tests");
         }

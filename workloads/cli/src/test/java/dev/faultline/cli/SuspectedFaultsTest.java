@@ -39,7 +39,9 @@ class SuspectedFaultsTest {
             new Bug("single-leader tasks task-done-twice", "pause,partition,kill --targets one,minority"),
             new Bug("single-leader append half-a-commit-seen", "partition"),
             new Bug("single-leader set fsync-skipped", "kill --targets all"),
-            new Bug("single-leader register lease-without-drift-bound -o reads=lease", "partition,pause,clock --targets leader,one"),
+            new Bug(
+                    "single-leader register lease-without-drift-bound -o reads=lease",
+                    "partition,pause,clock --targets leader,one"),
             new Bug("single-leader watch watch-splits-revision", "partition"),
             new Bug("single-leader counter snapshot-loses-tail -o snapshot-entries=100", "kill,restart"),
             new Bug("single-leader watch watch-history-not-restored -o snapshot-entries=100 -o compactions=no", "kill"),
@@ -47,11 +49,18 @@ class SuspectedFaultsTest {
             new Bug("sharded atomic-commit undecided-not-recovered", "kill --targets leader"),
             new Bug("leaderless sessions client-time-ignored -o registers=quorum -o versions=clock", "clock"),
             new Bug("leaderless set versions-not-merged -o sets=siblings", "partition"),
-            new Bug("leaderless register sloppy-counted-as-strict -o registers=quorum -o cas=no -o consistency=regular -o repair-millis=0", "partition"),
+            new Bug(
+                    "leaderless register sloppy-counted-as-strict -o registers=quorum -o cas=no -o consistency=regular -o repair-millis=0",
+                    "partition"),
             new Bug("leaderless tasks ownership-taken-twice", "pause,partition,kill --targets one,minority"),
             new Bug("sharded ranges phantoms-not-validated", "pause"),
-            new Bug("leaderless register tombstone-dropped-early -o registers=quorum -o cas=no -o deletes=yes -o consistency=regular -o repair-millis=200", "partition,pause"),
-            new Bug("leaderless sessions range-not-compared -o consistency=convergence -o keys=500 -o registers=quorum -o read=one -o read-repair=no -o hints=no", "partition", 70),
+            new Bug(
+                    "leaderless register tombstone-dropped-early -o registers=quorum -o cas=no -o deletes=yes -o consistency=regular -o repair-millis=200",
+                    "partition,pause"),
+            new Bug(
+                    "leaderless sessions range-not-compared -o consistency=convergence -o keys=500 -o registers=quorum -o read=one -o read-repair=no -o hints=no",
+                    "partition",
+                    70),
             new Bug("sharded atomic-commit old-owner-accepts-writes -o resharding=move", "pause"),
             new Bug("sharded atomic-commit vote-not-durable", "kill --targets leader"),
             new Bug("sharded atomic-commit decision-not-durable", "kill --targets leader"),
@@ -78,7 +87,8 @@ class SuspectedFaultsTest {
         }
 
         String command(int seed) {
-            return test.replaceFirst("(\\S+) (\\S+) ", "run --system $1 --workload $2 -o bug=") + (test.contains("--rate") ? "" : " --rate 60") + " --seed " + seed;
+            return test.replaceFirst("(\\S+) (\\S+) ", "run --system $1 --workload $2 -o bug=")
+                    + (test.contains("--rate") ? "" : " --rate 60") + " --seed " + seed;
         }
     }
 
@@ -90,15 +100,20 @@ class SuspectedFaultsTest {
 
     @Test
     void an_incident_disappears_without_the_fault_that_is_named() throws IOException {
-        int bugs = (int) Math.round(BUGS.size() * Math.min(1, Double.parseDouble(System.getProperty("faultline.scale", "0.1"))));
+        int bugs = (int)
+                Math.round(BUGS.size() * Math.min(1, Double.parseDouble(System.getProperty("faultline.scale", "0.1"))));
         List<Score> scores = new ArrayList<>();
         for (int i = 0; i < bugs; i++) {
             scores.add(score(BUGS.get(i), i % 3 != 2));
             System.out.println(scores.get(i) + " " + BUGS.get(i).test);
         }
 
-        assertThat(Collections.frequency(scores, Score.WRONG)).as("%s", scores).isLessThanOrEqualTo(2 * bugs / BUGS.size());
-        assertThat(Collections.frequency(scores, Score.RIGHT)).as("%s", scores).isGreaterThanOrEqualTo(12 * bugs / BUGS.size());
+        assertThat(Collections.frequency(scores, Score.WRONG))
+                .as("%s", scores)
+                .isLessThanOrEqualTo(2 * bugs / BUGS.size());
+        assertThat(Collections.frequency(scores, Score.RIGHT))
+                .as("%s", scores)
+                .isGreaterThanOrEqualTo(12 * bugs / BUGS.size());
     }
 
     /** Scores the first seed that fails. */
@@ -107,13 +122,15 @@ class SuspectedFaultsTest {
         for (int seed = first; seed < first + SEEDS_MAX; seed++) {
             String command = bug.command(seed);
             String limit = " --time-limit " + bug.seconds;
-            RunFolder random = failing(command + limit + TIMING + " --faults " + bug.faults).orElse(null);
+            RunFolder random = failing(command + limit + TIMING + " --faults " + bug.faults)
+                    .orElse(null);
             if (random == null || schedule(random).get("faults").size() < FAULTS_MIN) {
                 continue;
             }
             Optional<Score> score = needsFault
                     ? withoutSuspect(command, schedule(random))
-                    : failing(command + limit).map(any -> diagnosis(random).suspect() == null ? Score.NONE_NAMED : Score.WRONG);
+                    : failing(command + limit)
+                            .map(any -> diagnosis(random).suspect() == null ? Score.NONE_NAMED : Score.WRONG);
             if (score.isPresent()) {
                 return score.get();
             }
@@ -139,7 +156,8 @@ class SuspectedFaultsTest {
         }
         faults.remove(Integer.parseInt(suspect.substring(1)) - 1);
         Files.writeString(file, schedule.toString());
-        return Optional.of(failing(scheduled).filter(again -> hasIncidentOf(run, again)).isPresent() ? Score.WRONG : Score.RIGHT);
+        return Optional.of(
+                failing(scheduled).filter(again -> hasIncidentOf(run, again)).isPresent() ? Score.WRONG : Score.RIGHT);
     }
 
     /** An incident is known by its time, since the values differ between the runs. Without one, any violation counts. */
@@ -163,7 +181,9 @@ class SuspectedFaultsTest {
     private Optional<RunFolder> failing(String command) throws IOException {
         Terminal.Ended ended = Terminal.quiet((command + " --results " + folder).split(" "));
         assertThat(ended.code()).as("%s", ended).isBetween(0, 2);
-        return ended.code() == 1 ? Optional.of(new RunFolder(folder.resolve("latest").toRealPath())) : Optional.empty();
+        return ended.code() == 1
+                ? Optional.of(new RunFolder(folder.resolve("latest").toRealPath()))
+                : Optional.empty();
     }
 
     private static JsonNode schedule(RunFolder run) throws IOException {

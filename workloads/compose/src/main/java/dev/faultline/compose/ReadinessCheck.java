@@ -49,7 +49,8 @@ final class ReadinessCheck implements Check.Probe {
     /** The remedy if the user has taken the left side of a mapping such as {@code 8080:3000} for the port; otherwise empty. */
     private static String hint(Service service, int port) {
         return service.published().entrySet().stream()
-                .filter(mapping -> mapping.getValue().endsWith(":" + port) && !service.ports().contains(port))
+                .filter(mapping -> mapping.getValue().endsWith(":" + port)
+                        && !service.ports().contains(port))
                 .map(mapping -> "; that is the host's port, so set port to " + mapping.getKey())
                 .findFirst()
                 .orElse("");

@@ -214,12 +214,13 @@ final class ForgetfulStore extends SimulatedSystem
     private <S extends Service> S connect(Class<S> service, Node node, Duration timeout) {
         Session session = new Session(number(node));
         VirtualTime time = cluster.time();
-        InvocationHandler handler = (self, method, arguments) -> method.getName().equals("close")
-                ? null
-                : time.answers().await(timeout, reply -> {
-                    Reply<Object> answer = session.answer(service, method.getName(), arguments);
-                    time.scheduler().at(time.nanos() + 2_000_000, () -> reply.accept(answer));
-                });
+        InvocationHandler handler =
+                (self, method, arguments) -> method.getName().equals("close")
+                        ? null
+                        : time.answers().await(timeout, reply -> {
+                            Reply<Object> answer = session.answer(service, method.getName(), arguments);
+                            time.scheduler().at(time.nanos() + 2_000_000, () -> reply.accept(answer));
+                        });
         return service.cast(Proxy.newProxyInstance(service.getClassLoader(), new Class<?>[] {service}, handler));
     }
 

@@ -113,7 +113,10 @@ public final class WatchChecker implements FindingChecker {
      * @param later receives for each guarantee a violation that is not the first of its watch
      */
     private static List<String> checkDeliveries(
-            List<RecordedWatch> watches, ChangeAttribution attribution, List<Violation> violations, Map<String, Violation> later) {
+            List<RecordedWatch> watches,
+            ChangeAttribution attribution,
+            List<Violation> violations,
+            Map<String, Violation> later) {
         Set<Long> compactions = new HashSet<>();
         watches.forEach(watch -> watch.responses.stream()
                 .filter(response -> response.kind() == RecordedWatch.Kind.COMPACTED)

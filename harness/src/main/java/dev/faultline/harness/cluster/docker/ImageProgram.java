@@ -101,9 +101,8 @@ public final class ImageProgram {
     private static Optional<byte[]> file(DockerClient client, String container, String place) {
         String path = place;
         for (int links = 0; links < LINKS_MAX; links++) {
-            try (TarArchiveInputStream tar =
-                    new TarArchiveInputStream(client.copyArchiveFromContainerCmd(container, path)
-                            .exec())) {
+            try (TarArchiveInputStream tar = new TarArchiveInputStream(
+                    client.copyArchiveFromContainerCmd(container, path).exec())) {
                 TarArchiveEntry entry = tar.getNextEntry();
                 if (entry == null || entry.isDirectory()) {
                     return Optional.empty();

@@ -133,7 +133,8 @@ public final class ScopedFaults {
      */
     private synchronized String end(Active ending, Supplier<String> heal) {
         for (Active inner : active) {
-            if (inner.layer > ending.layer && conflict(inner.fault, ending.fault).isPresent()) {
+            if (inner.layer > ending.layer
+                    && conflict(inner.fault, ending.fault).isPresent()) {
                 inner.waiting.add(heal);
                 return message(ending, "lasts until the inner one ends", inner.fault.description());
             }

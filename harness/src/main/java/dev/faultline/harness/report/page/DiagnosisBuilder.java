@@ -181,11 +181,14 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
                 .limit(ITEMS_MAX)
                 .map(fault -> Map.entry(
                         fault.injectStart(),
-                        item(new Moment(fault.injectStart()) + " " + fault.name(), run.names().in(fault.summary()))));
+                        item(
+                                new Moment(fault.injectStart()) + " " + fault.name(),
+                                run.names().in(fault.summary()))));
         // A service that has stopped working logs no error, so its last line counts too.
         Map<String, LogLine> last = logs().filter(line -> line.at() >= from && line.at() <= run.end())
                 .collect(Collectors.toMap(LogLine::source, line -> line, (earlier, later) -> later, TreeMap::new));
-        Stream<LogLine> lines = Stream.concat(notable(from, run.end()).limit(ITEMS_MAX), last.values().stream()).distinct();
+        Stream<LogLine> lines = Stream.concat(notable(from, run.end()).limit(ITEMS_MAX), last.values().stream())
+                .distinct();
         return Stream.concat(faults, lines.map(line -> Map.entry(line.at(), logged(line))))
                 .sorted(Map.Entry.comparingByKey())
                 .map(Map.Entry::getValue);

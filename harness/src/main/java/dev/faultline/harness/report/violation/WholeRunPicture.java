@@ -76,7 +76,10 @@ record WholeRunPicture(ReportInput run, ViolationContext scene) {
                 .orElse(new TimelineMark(Look.FORBIDDEN, "", 0, run.end(), found.sentence()));
         LaneBuilder lanes = new LaneBuilder(scene);
         // A line without a time of its own may have been written long before the fault.
-        if (quoted.stream().filter(line -> line.at() >= 0).limit(1).anyMatch(line -> !line.is(LogLine.Mark.ESTIMATED))) {
+        if (quoted.stream()
+                .filter(line -> line.at() >= 0)
+                .limit(1)
+                .anyMatch(line -> !line.is(LogLine.Mark.ESTIMATED))) {
             lanes.soleFaultStep(mark.to() - AFTERMATH_NANOS, mark.to());
         }
         lanes.step("The check “" + found.checker() + "” failed", found.sentence(), mark);

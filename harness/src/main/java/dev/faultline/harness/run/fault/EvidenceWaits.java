@@ -212,8 +212,8 @@ public final class EvidenceWaits {
         List<String> quorum = records.quorumOf(window);
         long waited = clock.delay(now) - clock.waited();
         if (!quorum.isEmpty() && window.error == null) {
-            boolean lacks = !loadEnded
-                    && (table == null ? awaitsFirstSuccess(quorum, now, waited) : table.awaits(now, waited));
+            boolean lacks =
+                    !loadEnded && (table == null ? awaitsFirstSuccess(quorum, now, waited) : table.awaits(now, waited));
             if (decisions.decide("heal waits", now, lacks && prolongs(window))) {
                 clock.stop(now);
                 return false;

@@ -21,7 +21,8 @@ public record MeasuredSettings(boolean clients, boolean timeout, long rampNanos)
 
     public static MeasuredSettings of(TestRecord test) {
         List<String> names = test.settings().getOrDefault(KEY, List.of());
-        long ramp = Long.parseLong(test.settings().getOrDefault(RAMP, List.of("0")).get(0));
+        long ramp =
+                Long.parseLong(test.settings().getOrDefault(RAMP, List.of("0")).get(0));
         return new MeasuredSettings(names.contains(CLIENTS), names.contains(TIMEOUT), ramp);
     }
 

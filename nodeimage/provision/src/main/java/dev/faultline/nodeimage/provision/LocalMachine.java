@@ -40,9 +40,8 @@ final class LocalMachine implements Machine {
 
     private CommandResult run(CommandSpec command, Path out, Path err, FileChannel output, FileChannel complained)
             throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command.words())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command.words()).redirectOutput(out.toFile()).redirectError(err.toFile());
         builder.environment().put("LC_ALL", "C");
         builder.environment().putAll(command.environment());
         Process process;

@@ -57,7 +57,8 @@ public record DeclaredTest(
     /** Reads the tests of an {@code x-faultline} section or of {@code faultline.yaml}. */
     public static List<DeclaredTest> allIn(Setting section) {
         section.get(KEY).filter(Setting::isList).ifPresent(tests -> {
-            throw tests.wrong("must be a mapping of names to tests, as in tests: {my-test: {faults: [kill]}}, not a list");
+            throw tests.wrong(
+                    "must be a mapping of names to tests, as in tests: {my-test: {faults: [kill]}}, not a list");
         });
         return section.get(KEY, Setting::entries).orElse(List.of()).stream()
                 .map(DeclaredTest::of)

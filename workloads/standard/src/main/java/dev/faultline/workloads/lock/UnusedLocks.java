@@ -29,8 +29,8 @@ final class UnusedLocks {
 
     /** One client of each node requests such locks until it gets one. */
     static Generator acquires(Shape shape) {
-        Generator attempts = Generators.repeat(
-                turn -> new Operation("acquire", Arrays.asList(Long.toString(FIRST + turn.ordinal()), null)));
+        Generator attempts = Generators.repeat(turn ->
+                new Operation("acquire", Arrays.asList(Long.toString(FIRST + turn.ordinal()), null)));
         return Generators.reserve(
                 Math.min(shape.nodes(), shape.clients()),
                 Generators.eachThread(Generators.untilOk(attempts.delay(PAUSE).limit(ATTEMPTS))),

@@ -80,7 +80,9 @@ public final class UsageErrors {
                 .toList();
         String similar = OptionValueParser.suggestion(word.split("=", 2)[0], options);
         if (word.startsWith("-")) {
-            return word.equals("--open") ? " Open the printed report.html in a browser, or start faultline serve." : similar;
+            return word.equals("--open")
+                    ? " Open the printed report.html in a browser, or start faultline serve."
+                    : similar;
         }
         List<String> before = arguments.subList(0, Math.max(0, arguments.lastIndexOf(word))).stream()
                 .flatMap(one -> Stream.of(one.split("=", one.startsWith("-") ? 2 : 1)))

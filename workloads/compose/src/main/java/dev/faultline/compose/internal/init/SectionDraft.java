@@ -248,7 +248,8 @@ public final class SectionDraft {
                         .anyMatch(web -> web.service().ports().containsAll(ports)
                                 && !worker.command().isEmpty()
                                 && !worker.command().equals(web.command())
-                                && ports.stream().noneMatch(port -> worker.command().contains(port.toString())));
+                                && ports.stream()
+                                        .noneMatch(port -> worker.command().contains(port.toString())));
     }
 
     /** Returns the different ports of the members. */
