@@ -6,6 +6,7 @@ import dev.faultline.cli.Terminal;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,7 @@ class SlowApplicationIT {
         assertThat(stored().command()).doesNotContain("--rate", "--concurrency", "--op-timeout");
         assertThat(stored().rate()).isLessThan(6);
         assertThat(stored().concurrency()).isBetween(4, 10);
+        assertThat(LoadWaitsRecord.read(new RunFolder(latest())).rampEnd()).isPositive();
     }
 
     @Test

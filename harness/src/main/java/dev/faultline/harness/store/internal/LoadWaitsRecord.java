@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param rateAtEnd the operations per second that the clients could get after the faults, if that stayed below the rate
  * @param neverServed the kinds of operation for which the run was ended in its warm-up
  * @param missingRestarts the final restarts among the missing faults
+ * @param rampEnd when the measurement of the system ended, if it held back clients until then
  */
 public record LoadWaitsRecord(
         @Nullable Long extendedTo,
@@ -40,7 +41,8 @@ public record LoadWaitsRecord(
         List<TimingDecision> decisions,
         @Nullable Double rateAtEnd,
         List<String> neverServed,
-        List<String> missingRestarts) {
+        List<String> missingRestarts,
+        @Nullable Long rampEnd) {
     /** The step of the history that waits for recovery before a closing load. The step {@code recover} ends that load. */
     public static final String RESUME = "resume";
 
@@ -49,7 +51,7 @@ public record LoadWaitsRecord(
 
     /** The record of a load that waited for nothing. */
     public static final LoadWaitsRecord NONE = new LoadWaitsRecord(
-            null, List.of(), null, List.of(), List.of(), Map.of(), null, List.of(), null, List.of(), List.of());
+            null, List.of(), null, List.of(), List.of(), Map.of(), null, List.of(), null, List.of(), List.of(), null);
 
     public LoadWaitsRecord {
         missingFaults = missingFaults == null ? List.of() : List.copyOf(missingFaults);
@@ -204,7 +206,8 @@ public record LoadWaitsRecord(
                 List.of(),
                 null,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Stores this record in the run's directory. */

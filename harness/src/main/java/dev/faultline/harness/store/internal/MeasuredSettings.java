@@ -10,20 +10,15 @@ import java.util.List;
 /**
  * Which values in {@code test.json} the run has chosen itself. They act differently from given ones, so a comparison
  * with that run must know them.
- *
- * @param rampNanos when the measurement ended, before which the run may have used fewer clients
  */
-public record MeasuredSettings(boolean clients, boolean timeout, long rampNanos) {
+public record MeasuredSettings(boolean clients, boolean timeout) {
     private static final String KEY = "measured";
-    private static final String RAMP = "measuredNanos";
     private static final String CLIENTS = "--concurrency";
     private static final String TIMEOUT = "--op-timeout";
 
     public static MeasuredSettings of(TestRecord test) {
         List<String> names = test.settings().getOrDefault(KEY, List.of());
-        long ramp =
-                Long.parseLong(test.settings().getOrDefault(RAMP, List.of("0")).get(0));
-        return new MeasuredSettings(names.contains(CLIENTS), names.contains(TIMEOUT), ramp);
+        return new MeasuredSettings(names.contains(CLIENTS), names.contains(TIMEOUT));
     }
 
     /** The test with this rate, and with those of the other values that were measured. */
@@ -32,7 +27,6 @@ public record MeasuredSettings(boolean clients, boolean timeout, long rampNanos)
         fields.put("rate", rate);
         if (clients) {
             fields.put("concurrency", concurrency).withArray("/settings/" + KEY).add(CLIENTS);
-            fields.withArray("/settings/" + RAMP).add(Long.toString(rampNanos));
         }
         if (timeout) {
             fields.put("opTimeoutSeconds", opTimeout.toNanos() / 1e9)

@@ -77,6 +77,11 @@ public final class CalibratedLoad {
         return plan.derives.clients() || rate() == plan.given.rate() ? null : rate();
     }
 
+    /** When the ramp stopped holding back clients; null if it never held back any. */
+    public @Nullable Long rampEnd() {
+        return plan.derives.clients() ? rampEnd : null;
+    }
+
     /** The clients of all nodes together. */
     public int clients() {
         return Math.min(plan.threads, ramp.level().clients() * plan.nodes);
@@ -198,7 +203,7 @@ public final class CalibratedLoad {
      * @param timeoutOfBaseline whether the given timeout was measured by an earlier run
      */
     public TestRecord addTo(TestRecord test, boolean timeoutOfBaseline) {
-        return new MeasuredSettings(plan.limitsClients, plan.derives.timeout() || timeoutOfBaseline, rampEnd)
+        return new MeasuredSettings(plan.limitsClients, plan.derives.timeout() || timeoutOfBaseline)
                 .addTo(test, rate(), clients(), ramp.level().timeout());
     }
 }

@@ -326,7 +326,8 @@ final class AdaptiveLoadDuration {
                         ? List.of()
                         : extension.missing().stream()
                                 .filter(extension::isFinalRestart)
-                                .toList());
+                                .toList(),
+                calibrated == null ? null : calibrated.rampEnd());
         load.write(folder);
         if (table != null) {
             table.record().write(folder);

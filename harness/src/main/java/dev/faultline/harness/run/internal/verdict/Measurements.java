@@ -54,6 +54,7 @@ import dev.faultline.harness.store.internal.ShardSample;
 import dev.faultline.harness.system.Sharded;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -205,6 +206,7 @@ final class Measurements {
                                 && CrashTrialsRecord.read(run.folder()).isEmpty(),
                         RoutingMode.of(run.system(), run.workload(), run.options()) != RoutingMode.PINNED,
                         run.window().earlier().windowFrom(),
+                        Objects.requireNonNullElse(run.load().rampEnd(), 0L),
                         run.system().slowAfter(),
                         levels,
                         samples)

@@ -12,7 +12,6 @@ import dev.faultline.harness.store.NodeSample;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.DroppedRequest;
-import dev.faultline.harness.store.internal.MeasuredSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -36,6 +35,7 @@ public final class MeasurementInputs {
      * @param paced false where a schedule gave each operation its time, so that no rate was requested
      * @param routed whether clients moved between nodes
      * @param since the moment from which the history has every operation
+     * @param rampEnd the moment from which all clients could send
      * @param slowAfter the system's own, which counts for a run that stored none
      */
     public static Conditions of(
@@ -43,6 +43,7 @@ public final class MeasurementInputs {
             boolean paced,
             boolean routed,
             long since,
+            long rampEnd,
             Duration slowAfter,
             RequestedLevels levels,
             Supplier<List<NodeSample>> samples) {
@@ -58,7 +59,7 @@ public final class MeasurementInputs {
                 levels.mixed().isEmpty() ? operation -> null : levels.of(),
                 loadPerProcessor(test, samples, limit),
                 routed,
-                MeasuredSettings.of(test).rampNanos(),
+                rampEnd,
                 null);
     }
 
