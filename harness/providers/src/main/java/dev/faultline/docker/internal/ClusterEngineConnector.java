@@ -3,6 +3,7 @@ package dev.faultline.docker.internal;
 import com.github.dockerjava.api.DockerClient;
 import dev.faultline.harness.cluster.docker.DockerProvider;
 import dev.faultline.nodeimage.provision.internal.EngineConnector;
+import java.util.Map;
 
 /** Gives provisioning the harness's own connection to the engine. */
 public final class ClusterEngineConnector implements EngineConnector {
@@ -10,5 +11,10 @@ public final class ClusterEngineConnector implements EngineConnector {
     @Override
     public DockerClient connect() {
         return DockerProvider.client();
+    }
+
+    @Override
+    public Map<String, String> commandVariables() {
+        return DockerProvider.commandVariables();
     }
 }

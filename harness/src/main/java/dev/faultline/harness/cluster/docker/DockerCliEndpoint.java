@@ -13,8 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The daemon that the {@code docker} command uses, according to {@code DOCKER_HOST}, {@code DOCKER_CONTEXT} or the
- * current context. That command builds the user's images, so clusters must run on the same daemon, even if Testcontainers
- * would choose another.
+ * current context. It has the user's images, so clusters run there, even if Testcontainers would choose another.
  *
  * @param context the context's name; {@code default} if none was chosen
  * @param host such as {@code unix:///var/run/docker.sock}

@@ -11,6 +11,7 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.internal.NodeAccessMode;
 import dev.faultline.harness.time.Clock;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -95,6 +96,11 @@ public final class DockerProvider implements Provider {
      */
     public static DockerClient client() {
         return Engine.client();
+    }
+
+    /** The variables that send the {@code docker} command to that engine; empty if it needs none, or no engine answers. */
+    public static Map<String, String> commandVariables() {
+        return Engine.commandVariables();
     }
 
     public Images images() {

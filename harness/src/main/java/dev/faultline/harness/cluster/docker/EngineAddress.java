@@ -1,7 +1,6 @@
 package dev.faultline.harness.cluster.docker;
 
 import dev.faultline.checkers.internal.BadInputException;
-import dev.faultline.harness.internal.DaemonThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -14,17 +13,16 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.testcontainers.dockerclient.TransportConfig;
+import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
 
 /**
  * A possible address of a Docker daemon. Faultline queries the daemon's API version before it uses docker-java, which
@@ -36,7 +34,6 @@ import java.util.stream.Stream;
 record EngineAddress(URI uri, Optional<Path> keys) {
     private static final Pattern API_VERSION = Pattern.compile("(?im)^Api-Version: *(\\d+)\\.(\\d+)");
     private static final Pattern MIN_API_VERSION = Pattern.compile("\"MinAPIVersion\": *\"(\\d+)\\.(\\d+)");
-    private static final int SECONDS_MAX = 5;
 
     EngineAddress(URI uri) {
         this(uri, Optional.empty());
@@ -55,6 +52,25 @@ record EngineAddress(URI uri, Optional<Path> keys) {
         } catch (URISyntaxException e) {
             throw new BadInputException("DOCKER_HOST: not a valid engine address: " + host, e);
         }
+    }
+
+    static EngineAddress of(TransportConfig transport) {
+        return new EngineAddress(
+                transport.getDockerHost(),
+                transport.getSslConfig() instanceof LocalDirectorySSLConfig tls
+                        ? Optional.of(Path.of(tls.getDockerCertPath()))
+                        : Optional.empty());
+    }
+
+    /** The variables that send the {@code docker} command here. It takes an empty one as unset. */
+    Map<String, String> variables() {
+        // Without keys, the client library has connected without TLS.
+        Optional<Path> used = keys.filter(folder -> Files.exists(folder.resolve("ca.pem")));
+        return Map.of(
+                "DOCKER_HOST", uri.getScheme().replaceFirst("^https?$", "tcp") + ":" + uri.getSchemeSpecificPart(),
+                "DOCKER_CONTEXT", "",
+                "DOCKER_TLS_VERIFY", used.isPresent() ? "1" : "",
+                "DOCKER_CERT_PATH", used.map(Path::toString).orElse(""));
     }
 
     /**
@@ -80,11 +96,12 @@ record EngineAddress(URI uri, Optional<Path> keys) {
 
     /** Whether it is a Unix socket, a TCP socket or a named pipe. */
     boolean isSupported() {
-        return isUnix() || isNamedPipe() || List.of("tcp", "http", "https").contains(String.valueOf(uri.getScheme()));
+        return List.of("unix", "npipe", "tcp", "http", "https").contains(String.valueOf(uri.getScheme()));
     }
 
-    boolean isNamedPipe() {
-        return "npipe".equals(uri.getScheme());
+    /** Whether it is a named pipe that exists. The client library would wait for one that does not. */
+    boolean isOpenPipe() {
+        return "npipe".equals(uri.getScheme()) && new File(String.valueOf(uri.getPath())).exists();
     }
 
     /** Whether it is a Unix socket that this user may not use. */
@@ -108,20 +125,10 @@ record EngineAddress(URI uri, Optional<Path> keys) {
     }
 
     private Optional<String> version(String path, Pattern pattern) {
-        // Use a thread, because a channel has no timeout and the listener may never respond.
-        FutureTask<String> answer = new FutureTask<>(() -> get(path));
-        DaemonThreads.start("faultline-engine-ping", answer);
         try {
-            Matcher version = pattern.matcher(answer.get(SECONDS_MAX, TimeUnit.SECONDS));
+            Matcher version = pattern.matcher(get(path));
             return version.find() ? Optional.of(version.group(1) + "." + version.group(2)) : Optional.empty();
-        } catch (ExecutionException e) {
-            return Optional.empty();
-        } catch (TimeoutException e) {
-            answer.cancel(true); // which closes the channel
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            answer.cancel(true);
-            Thread.currentThread().interrupt();
+        } catch (IOException | IllegalArgumentException unreachable) {
             return Optional.empty();
         }
     }

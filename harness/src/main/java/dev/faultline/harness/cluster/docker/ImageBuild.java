@@ -67,6 +67,7 @@ public final class ImageBuild {
             // By name only: a proxy's address may hold a password, and other users see command lines.
             proxies.keySet().forEach(name -> build.command().addAll(List.of("--build-arg", name)));
             build.environment().putAll(proxies);
+            build.environment().putAll(Engine.commandVariables());
             if (needsHostNetwork(proxies)) {
                 build.command().add("--network=host");
             }

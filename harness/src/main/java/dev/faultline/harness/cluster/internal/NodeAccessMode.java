@@ -56,9 +56,11 @@ public enum NodeAccessMode {
      * otherwise belong to an unrelated host.
      */
     public static boolean isHere(String host) {
-        return UncheckedIo.get(() -> {
+        return UncheckedIo.get("TESTCONTAINERS_HOST_OVERRIDE or DOCKER_HOST: must name a known host", () -> {
             InetAddress address = InetAddress.getByName(host);
-            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+            return address.isLoopbackAddress()
+                    || address.isAnyLocalAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
         });
     }
 

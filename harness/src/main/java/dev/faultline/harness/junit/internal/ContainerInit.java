@@ -2,6 +2,7 @@ package dev.faultline.harness.junit.internal;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ContainerConfig;
@@ -76,15 +77,20 @@ record ContainerInit(Shell shell) {
     static synchronized Bind mount(DockerClient docker, String image) {
         String volume = image.replaceAll("[/:]", "-");
         // The engine fills an empty volume from the image of the first container that uses it.
-        String filler = docker.createContainerCmd(image)
+        CreateContainerCmd filler = docker.createContainerCmd(image)
                 .withEntrypoint("true")
                 .withHostConfig(HostConfig.newHostConfig()
                         .withNetworkMode("none")
                         .withAutoRemove(true)
-                        .withBinds(new Bind(volume, new Volume(DIRECTORY))))
-                .exec()
-                .getId();
-        docker.startContainerCmd(filler).exec();
+                        .withBinds(new Bind(volume, new Volume(DIRECTORY))));
+        try {
+            docker.startContainerCmd(filler.exec().getId()).exec();
+        } catch (NotFoundException e) {
+            throw new IllegalStateException(
+                    "Testcontainers uses another engine than Faultline, which built " + image
+                            + "; set DOCKER_HOST to the engine of Testcontainers",
+                    e);
+        }
         return new Bind(volume, new Volume(DIRECTORY), AccessMode.ro);
     }
 

@@ -15,6 +15,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,10 +184,10 @@ class EngineTest {
             Supplier<Optional<TransportConfig>> search = () -> Optional.of(
                     TransportConfig.builder().dockerHost(other.address().uri()).build());
 
-            Engine.connect(List.of(nowhere, first.address()), search);
+            Engine.connect(List.of(nowhere, first.address()), search, Duration.ofMinutes(1));
             assertThat(other.requests).isEmpty();
 
-            Engine.connect(List.of(nowhere), search);
+            Engine.connect(List.of(nowhere), search, Duration.ofMinutes(1));
             assertThat(other.requests).isNotEmpty();
         }
     }

@@ -70,6 +70,13 @@ class OtherEnginesTest {
     }
 
     @Test
+    void the_wildcard_address_is_this_machine_and_an_unknown_host_names_its_variables() {
+        assertThat(PublishedSsh.on("0.0.0.0").isOnLoopback()).isTrue();
+        assertThatThrownBy(() -> PublishedSsh.on("[null"))
+                .hasMessageStartingWith("TESTCONTAINERS_HOST_OVERRIDE or DOCKER_HOST: must name a known host: [null");
+    }
+
+    @Test
     void a_port_that_the_engine_assigns_after_the_start_is_awaited() {
         engine.publishing(22, 4022);
         for (String early : List.of(

@@ -61,13 +61,17 @@ final class DockerApi implements ContainerEngine {
     /** Without the harness, this is the engine that Testcontainers finds. Its own client would start Ryuk. */
     private static synchronized DockerClient client() {
         if (client == null) {
-            client = ServiceLoader.load(EngineConnector.class, EngineConnector.class.getClassLoader())
-                    .findFirst()
+            client = connector()
                     .map(EngineConnector::connect)
                     .orElseGet(() -> DockerClientProviderStrategy.getClientForConfig(
                             DockerClientFactory.instance().getTransportConfig()));
         }
         return client;
+    }
+
+    static Optional<EngineConnector> connector() {
+        return ServiceLoader.load(EngineConnector.class, EngineConnector.class.getClassLoader())
+                .findFirst();
     }
 
     private interface Request {

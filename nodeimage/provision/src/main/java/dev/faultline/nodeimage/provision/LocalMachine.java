@@ -43,6 +43,9 @@ final class LocalMachine implements Machine {
         ProcessBuilder builder =
                 new ProcessBuilder(command.words()).redirectOutput(out.toFile()).redirectError(err.toFile());
         builder.environment().put("LC_ALL", "C");
+        if (command.words().get(0).equals("docker")) {
+            DockerApi.connector().ifPresent(engine -> builder.environment().putAll(engine.commandVariables()));
+        }
         builder.environment().putAll(command.environment());
         Process process;
         try {

@@ -3,7 +3,6 @@ package dev.faultline.compose.internal;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.BuildExport;
 import dev.faultline.harness.cluster.internal.ShortProcess;
-import dev.faultline.harness.internal.TimeoutScaling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,15 +70,16 @@ public record DockerImageCli(List<String> words, Map<String, String> environment
         return text;
     }
 
-    /** Runs it, and returns why it failed; empty if it succeeded. */
-    Optional<String> run() throws IOException, InterruptedException {
-        return run(TimeoutScaling.IMAGE);
-    }
-
-    Optional<String> run(Duration limit) throws IOException, InterruptedException {
+    /**
+     * Runs it, and returns why it failed; empty if it succeeded.
+     *
+     * @param engine the variables that select the engine
+     */
+    Optional<String> run(Map<String, String> engine, Duration limit) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(words.get(1).equals("build") ? BuildExport.toEngine(words) : words)
                 .redirectErrorStream(true);
         builder.environment().putAll(environment);
+        builder.environment().putAll(engine);
         Shell.Result result =
                 ShortProcess.run(builder, limit, input, Integer.MAX_VALUE).result();
         if (result.timedOut()) {

@@ -3,7 +3,9 @@ package dev.faultline.compose.internal;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.docker.DockerProvider;
 import dev.faultline.harness.cluster.docker.Guests;
+import dev.faultline.harness.internal.TimeoutScaling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -260,7 +262,7 @@ public final class ServiceImage {
 
     private Optional<String> run(DockerImageCli attempt) {
         try {
-            return attempt.run();
+            return attempt.run(DockerProvider.commandVariables(), TimeoutScaling.IMAGE);
         } catch (IOException noCommand) {
             return new DockerImageApi(attempt).run();
         } catch (InterruptedException e) {

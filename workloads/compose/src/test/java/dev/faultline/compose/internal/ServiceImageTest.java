@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceImageTest {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     @ParameterizedTest
     @CsvSource(
@@ -72,9 +73,9 @@ class ServiceImageTest {
         String expected =
                 DockerImageCli.find("db", Optional.of("linux/aarch64/v8")).expected();
 
-        assertThat(new DockerImageCli(List.of("echo", "arm64"), Map.of(), "", expected).run())
+        assertThat(new DockerImageCli(List.of("echo", "arm64"), Map.of(), "", expected).run(Map.of(), LIMIT))
                 .isEmpty();
-        assertThat(new DockerImageCli(List.of("echo", "amd64"), Map.of(), "", expected).run())
+        assertThat(new DockerImageCli(List.of("echo", "amd64"), Map.of(), "", expected).run(Map.of(), LIMIT))
                 .contains("the local image is for amd64, not for arm64");
     }
 
@@ -85,7 +86,7 @@ class ServiceImageTest {
                         + "   2 | >>> RUN fetch $TOKEN\n".repeat(9) + "--------------------\nERROR: failed to solve\n";
 
         assertThat(new DockerImageCli(List.of("sh", "-c", "cat; exit 1"), Map.of("TOKEN", "hush"), output, "")
-                        .run()
+                        .run(Map.of(), LIMIT)
                         .orElseThrow())
                 .endsWith("RUN fetch ${TOKEN}: | 0.21 sh: fetch: not found | ERROR: failed to solve");
     }
@@ -97,14 +98,22 @@ class ServiceImageTest {
         String output = "0.1 first\n0.1 second\nRUN fetch me:hush@acme\n";
 
         assertThat(new DockerImageCli(List.of("sh", "-c", "cat; exit 1"), arguments, output, "")
-                        .run()
+                        .run(Map.of(), LIMIT)
                         .orElseThrow())
                 .endsWith("0.1 ${KEY} | 0.1 ${KEY} | RUN fetch ${URL}");
     }
 
     @Test
+    void a_command_goes_to_the_engine_that_was_found() throws IOException, InterruptedException {
+        DockerImageCli command = new DockerImageCli(List.of("printenv", "DOCKER_HOST"), Map.of(), "", "unix:///found");
+
+        assertThat(command.run(Map.of("DOCKER_HOST", "unix:///found"), LIMIT)).isEmpty();
+    }
+
+    @Test
     void a_command_that_hangs_fails_at_its_time_limit() throws IOException, InterruptedException {
-        assertThat(new DockerImageCli(List.of("sleep", "600"), Map.of(), "", "").run(Duration.ofMillis(100)))
+        assertThat(new DockerImageCli(List.of("sleep", "600"), Map.of(), "", "")
+                        .run(Map.of(), Duration.ofMillis(100)))
                 .hasValueSatisfying(why -> assertThat(why).contains("did not finish within 0.1 s"));
     }
 
@@ -117,7 +126,7 @@ class ServiceImageTest {
         assertThat(docker.toFile().setExecutable(true)).isTrue();
 
         assertThat(new DockerImageCli(List.of(docker.toString(), "build", "--tag", "db", "."), Map.of(), "", arguments)
-                        .run())
+                        .run(Map.of(), LIMIT))
                 .isEmpty();
     }
 }
