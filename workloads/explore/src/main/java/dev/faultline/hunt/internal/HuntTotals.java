@@ -269,6 +269,12 @@ public final class HuntTotals {
                     "these workloads had no conclusive round with faults: " + String.join(", ", withoutFaults())
                             + "; raise --budget or --rounds, or name fewer with --workload");
         }
+        Tally failover = styles.getOrDefault(InjectionStyle.FAILOVER.word(), Tally.NONE);
+        if (scope.testsCluster()
+                && failover.rounds() > 0
+                && failover.conclusive() + failovers.finalFailovers() == 0) {
+            return Optional.of("no failover round was conclusive, and no final failover passed");
+        }
         List<String> neverHeld = names(checks, CheckCoverage.REQUIRED::equals);
         if (!neverHeld.isEmpty()) {
             return Optional.of("these checks held in no conclusive round: " + String.join(", ", neverHeld));

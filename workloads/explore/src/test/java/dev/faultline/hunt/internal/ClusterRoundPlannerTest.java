@@ -84,4 +84,17 @@ class ClusterRoundPlannerTest {
         assertThat(totals.record(1, "hunt", 1, null, List.of()).sentence())
                 .startsWith("these workloads had no conclusive round with faults: append");
     }
+
+    @Test
+    void crashes_alone_do_not_pass_a_cluster_whose_failovers_were_inconclusive() {
+        HuntTotals totals = new HuntTotals(cluster("kill"), ResumedHunt.NONE);
+        totals.add(Hunts.result("register", "failover", "unknown", 100, 1));
+        totals.add(Hunts.result("register", "crashes", "valid", 100, 3));
+        totals.add(Hunts.result("register", "crashes", "valid", 100, 3));
+        assertThat(totals.record(1, "hunt", 1, null, List.of()).sentence())
+                .isEqualTo("no failover round was conclusive, and no final failover passed");
+
+        totals.add(Hunts.result("register", "failover", "valid", 100, 1));
+        assertThat(totals.record(1, "hunt", 1, null, List.of()).verdict()).isEqualTo("valid");
+    }
 }
