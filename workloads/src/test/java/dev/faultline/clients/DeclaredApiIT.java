@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import dev.faultline.clients.TokenApi.Bug;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Ports;
@@ -129,6 +130,7 @@ class DeclaredApiIT {
     }
 
     @Test
+    @Tag("slow")
     void a_page_that_cannot_be_read_is_reported_once_and_before_its_consequences() throws Exception {
         VerdictRecord verdict = run(
                 Bug.NONE,

@@ -484,8 +484,8 @@ class ChaosContainersIT {
                 .contains("dequeue threw", "ChaosContainersIT.send(");
 
         assertThat(brief(lock(3000), 5, "pause@db").run()).isValid();
-        assertThat(brief(lock(100), 5, "pause@db").expect("invalid").run().explained())
-                .contains("held it");
+        Chaos expiring = brief(lock(100), 5, "pause@db").recoveryTime(ofSeconds(6));
+        assertThat(expiring.expect("invalid").run().explained()).contains("held it");
     }
 
     private static Long number(String reply) {

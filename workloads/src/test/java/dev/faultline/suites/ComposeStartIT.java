@@ -2,6 +2,7 @@ package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.run.Console;
 import java.io.IOException;
@@ -42,6 +43,7 @@ class ComposeStartIT {
     }
 
     @Test
+    @Tag("slow")
     void a_dependency_that_exits_is_not_waited_for() throws IOException, InterruptedException {
         String services = """
             db: {image: IMAGE, entrypoint: %s}
@@ -56,12 +58,14 @@ class ComposeStartIT {
     }
 
     @Test
+    @Tag("slow")
     void a_listener_on_loopback_alone_is_not_ready() throws IOException, InterruptedException {
         assertThat(failedStart("db: {image: IMAGE, entrypoint: [etcd, --data-dir, /tmp/data]}", "starts-within: 5s"))
                 .contains("not ready on n1 (port 2379 is open only on loopback");
     }
 
     @Test
+    @Tag("slow")
     void a_closed_port_is_named_when_the_time_that_the_user_set_is_over() throws IOException, InterruptedException {
         assertThat(failedStart("db: {image: IMAGE, entrypoint: [sleep, infinity]}", "starts-within: 1s"))
                 .contains("store did not come up within 1 s (x-faultline.starts-within sets this limit):"

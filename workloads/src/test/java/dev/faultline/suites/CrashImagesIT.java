@@ -56,6 +56,7 @@ class CrashImagesIT {
     }
 
     @Test
+    @Tag("slow")
     void even_the_shortest_check_tries_every_shape() throws Exception {
         CrashImagesRecord images =
                 run("file-per-element/compose.yaml", "correct", "1ms", "--crash-shapes=lose,reorder", 0);

@@ -3,6 +3,7 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,7 @@ class LifecycleIT {
     }
 
     @Test
+    @Tag("slow")
     void an_interrupted_run_does_not_wait_for_a_long_operation_timeout() throws Exception {
         Harness run = Harness.start(
                 results,

@@ -60,6 +60,8 @@ class RedundancyIT {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("release")
     void the_rounds_of_a_hunt_pass_beside_each_others_data() throws IOException, InterruptedException {
         String hunt = "hunt --system=etcd --nodes=3 --workload=register,set --faults=pause --rounds=3 --budget=2m"
                 + " --clusters=1 --seed=1";

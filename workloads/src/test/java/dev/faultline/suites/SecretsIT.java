@@ -3,6 +3,7 @@ package dev.faultline.suites;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.RunFolder;
@@ -70,6 +71,7 @@ class SecretsIT {
     }
 
     @Test
+    @Tag("slow")
     void redisGetsThePasswordAndTheRunDoesNot() throws IOException, InterruptedException {
         runsWithoutTrace("redis", REDIS);
     }

@@ -3,6 +3,7 @@ package dev.faultline.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ class VacuousRunIT {
     Path results;
 
     @Test
+    @Tag("slow")
     void a_run_in_which_no_operation_succeeds_is_unknown() throws Exception {
         Harness run = Harness.run(results, "run", "--nodes=3", "--op-timeout=1ms", "--rate=20", "--time-limit=5");
         assertThat(run.exitCode()).isEqualTo(2);

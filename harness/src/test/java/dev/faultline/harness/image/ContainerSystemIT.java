@@ -2,6 +2,7 @@ package dev.faultline.harness.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Containerized;
@@ -72,7 +73,14 @@ class ContainerSystemIT {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "LOG", mode = EnumSource.Mode.EXCLUDE)
+    @Tag("slow")
+    void the_other_wait_strategies_work_too(Until until) throws Exception {
+        it_serves_when_its_wait_strategy_says_so_also_after_a_kill(until);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "LOG")
     void it_serves_when_its_wait_strategy_says_so_also_after_a_kill(Until until) throws Exception {
         SystemUnderTest system =
                 Systems.of(() -> etcd(until), ContainerSystemIT::name).build();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
@@ -76,6 +77,7 @@ class ImageKindsIT {
     }
 
     @Test
+    @Tag("slow")
     void an_image_is_asked_to_end_by_the_signal_that_it_names() throws IOException {
         SystemUnderTest system = image("""
             STOPSIGNAL SIGINT
@@ -87,6 +89,7 @@ class ImageKindsIT {
     }
 
     @Test
+    @Tag("slow")
     void an_image_that_insists_on_being_process_1_is_despite_an_action_and_has_all_faults() throws IOException {
         Systems first = image("""
             ENTRYPOINT ["sh", "-c", "test $$ = 1 && exec etcd --data-dir=/tmp/e --listen-client-urls=http://0.0.0.0:2379 --advertise-client-urls=http://n1:2379"]
@@ -102,6 +105,7 @@ class ImageKindsIT {
     }
 
     @Test
+    @Tag("slow")
     void an_image_that_runs_as_the_proxies_do_is_refused_in_one_line() throws IOException {
         SystemUnderTest system = image("USER 47474\n").ports(Ports.client(2379)).build();
         assertThatThrownBy(() -> started(system))

@@ -2,6 +2,7 @@ package dev.faultline.harness.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HealthCheck;
 import dev.faultline.harness.cluster.Cluster;
@@ -113,6 +114,7 @@ class ProcessNamespaceIT {
     }
 
     @Test
+    @Tag("slow")
     void a_server_with_an_action_can_be_killed_from_its_own_container() {
         String[] crash = {"pkill", "-9", "server"};
         start(running("exec " + SERVER)
@@ -125,6 +127,7 @@ class ProcessNamespaceIT {
     }
 
     @Test
+    @Tag("slow")
     void a_failing_health_check_that_signals_process_1_fails_until_it_passes() {
         HealthCheck check = new HealthCheck()
                 .withTest(List.of("CMD-SHELL", "test -e /tmp/well || { kill 1; exit 1; }"))
@@ -139,6 +142,7 @@ class ProcessNamespaceIT {
     }
 
     @Test
+    @Tag("slow")
     void the_nodes_shell_finds_and_signals_the_images_processes_by_their_ids() {
         start(running("sleep 600 & " + SERVER + " & wait"));
         await(() -> field.system().ready(node) && Processes.named(node, "sleep").isPresent());
@@ -165,6 +169,7 @@ class ProcessNamespaceIT {
     }
 
     @Test
+    @Tag("slow")
     void pkill_on_the_node_kills_process_1_and_the_nodes_own_processes() {
         start(running("exec " + SERVER));
         await(() -> field.system().ready(node));

@@ -2,6 +2,7 @@ package dev.faultline.harness.cluster.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ class ImageContentIT {
     Path folder;
 
     @Test
+    @Tag("slow")
     void an_image_changes_only_with_its_layers_or_its_configuration() throws IOException {
         String first = contentWith("LABEL built=monday");
 
