@@ -140,6 +140,14 @@ final class ClusterRoundPlanner {
                 Duration.ZERO);
     }
 
+    /** Some workloads need more load than the shortest rounds have, so an inconclusive one gets the longest. */
+    TestSettings longEnough(TestSettings settings, HuntScope.Check check) {
+        return lessons.setbacks(check.name()) == 0
+                ? settings
+                : settings.with(
+                        Setting.TIME_LIMIT, Collections.max(List.of(settings.get(Setting.TIME_LIMIT), ROUND_MAX)));
+    }
+
     /** The settings of such a round. Its load must leave the system healthy, so a user's own system has it measured. */
     TestSettings judged(TestSettings settings) {
         TestSettings patient = awaitingFailovers(settings).with(Setting.RAPID, false);

@@ -296,7 +296,7 @@ final class RoundPlanner {
                 : (style == InjectionStyle.FAILOVER ? cluster.failover(share, dice) : cluster.sequence(dice)).fitted(1);
         TestSettings real = new RealTimeRoundSettings(scope, lessons, traps).settings(style, mix, load, dice);
         real = DURABLE.contains(check.name()) ? RealTimeRoundSettings.withTimeToReadAll(real) : real;
-        real = awaits ? cluster.judged(real) : real;
+        real = awaits ? cluster.judged(cluster.longEnough(real, check)) : real;
         return mix.words().isEmpty() ? real : cluster.withFinalFailover(real, check);
     }
 }

@@ -66,6 +66,19 @@ class ClusterRoundPlannerTest {
     }
 
     @Test
+    void an_inconclusive_workload_gets_a_longer_round() {
+        HuntScope scope = cluster("kill");
+        LearnedSettings lessons = new LearnedSettings(scope.system());
+        ClusterRoundPlanner planner = new ClusterRoundPlanner(scope, lessons);
+        TestSettings brief = TestSettings.DEFAULTS.with(Setting.TIME_LIMIT, Duration.ofSeconds(4));
+        HuntScope.Check register = scope.checks().get(0);
+        assertThat(planner.longEnough(brief, register).get(Setting.TIME_LIMIT)).hasSeconds(4);
+
+        lessons.learn(Hunts.result("register", "failover", "unknown", 100, 1));
+        assertThat(planner.longEnough(brief, register).get(Setting.TIME_LIMIT)).hasSeconds(25);
+    }
+
+    @Test
     void a_workload_that_passed_only_without_faults_is_not_covered() {
         HuntScope base = cluster("kill");
         HuntScope scope = new HuntScope(
