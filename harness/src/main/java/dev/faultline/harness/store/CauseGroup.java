@@ -5,7 +5,7 @@ public enum CauseGroup {
     MACHINE("the machine was too slow"),
     SYSTEM("the system did not serve"),
     SETUP("the setup is wrong"),
-    TEST("the test was too weak");
+    TEST("the test was too weak or too short");
 
     private final String sentence;
 

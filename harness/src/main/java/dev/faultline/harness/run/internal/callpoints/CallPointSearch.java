@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.callpoints;
 
+import java.util.Optional;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.fault.internal.call.CallEffect;
 import dev.faultline.harness.fault.internal.call.CallPoint;
@@ -308,13 +309,16 @@ final class CallPointSearch implements Runnable {
 
     private void showProgress() {
         Duration left = log.timeLeft().plus(request.recoveryTime());
-        expectedEnd = timer.since(began).plus(left);
+        Optional<Duration> cut = request.timeLimit()
+                .filter(limit -> timer.since(began).plus(log.timeLeft()).compareTo(limit) > 0);
+        expectedEnd = cut.orElse(timer.since(began).plus(left));
         if (timer.hasPassed(REPORTS_APART, reportedAt)) {
             long total = log.planned.size() - log.count(Outcome.LEFT_OUT);
             report(
                     "searching",
                     (total - log.count(Outcome.NOT_TRIED)) + " of " + total + " trials are done, and about "
-                            + left.toSeconds() + " s are left");
+                            + left.toSeconds() + " s are left"
+                            + (cut.isPresent() ? "; a search that --time-limit ends cannot be VALID" : ""));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.console;
 
+import dev.faultline.harness.option.Words;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -19,6 +20,11 @@ public final class PathFormat {
     /** The command that starts Faultline from the user's working directory. */
     public static String program() {
         return System.getProperty("faultline.program", FROM_TOP);
+    }
+
+    /** A command line for a message, such as {@code ./faultline run}. */
+    public static String command(String arguments) {
+        return Words.inShell(program()) + " " + arguments;
     }
 
     /**

@@ -153,9 +153,9 @@ public final class DemoCommand implements Callable<Integer> {
         Optional<String> missing = new DockerSource().missing();
         if (missing.isPresent()) {
             console.line("Running in simulation because Docker is not available: " + missing.get());
-            console.line("With Docker, the demo tests real etcd in containers: ./faultline demo --provider docker");
+            console.line("With Docker, the demo tests real etcd in containers: " + PathFormat.command("demo --provider docker"));
         } else {
-            console.line("Running in Docker. For a simulated demo that takes seconds: ./faultline demo --provider sim");
+            console.line("Running in Docker. For a simulated demo that takes seconds: " + PathFormat.command("demo --provider sim"));
         }
         return missing.isEmpty();
     }
@@ -249,7 +249,7 @@ public final class DemoCommand implements Callable<Integer> {
                 ? spec.root().commandLine().execute("replay", "latest")
                 : spec.root().commandLine().execute("replay", "latest", "--results", results.given.toString());
         console.line("");
-        console.line("Next, test your own cluster: ./faultline init compose.yaml");
+        console.line("Next, test your own cluster: " + PathFormat.command("init compose.yaml"));
         boolean asExpected = correct == ExitCode.VALID && found == ExitCode.VALID && replayed == ExitCode.VALID;
         return asExpected ? ExitCode.VALID : ExitCode.INVALID;
     }

@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.setup;
 
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.ComposeSystem;
@@ -147,7 +148,7 @@ public final class InitCommand implements Callable<Integer> {
         }
         String added = write();
         if (added.contains("# Guess:") || added.contains(UnresolvedProbePath.PLACEHOLDER)) {
-            System.out.println("recommended: ./faultline init --observe " + file
+            System.out.println("recommended: " + PathFormat.command("init --observe ") + file
                     + " starts the services, and replaces these guesses with what it sees");
         }
         return next(added, false);
@@ -167,17 +168,17 @@ public final class InitCommand implements Callable<Integer> {
     private int next(String added, boolean tried) throws IOException {
         if (UNFINISHED.matcher(added.replace(UnresolvedProbePath.TO_DO, "")).find()) {
             System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file
-                    + ", then run ./faultline init --check " + file);
+                    + ", then run " + PathFormat.command("init --check ") + file);
         } else if (added.contains(UnresolvedProbePath.TO_DO)) {
             // A guessed path could be a static page, which would pass every test.
-            System.out.println("next: ./faultline init --check " + file
+            System.out.println("next: " + PathFormat.command("init --check ") + file
                     + " to fill in {path}, which the tests need; if it passes, " + run());
         } else {
             ComposeSystem.of(file.toString()); // Reports a mistake now, and not at the first run.
             String run = run();
             System.out.println(
                     added.contains("# Guess:") && !tried
-                            ? "next: ./faultline init --check " + file + " to try the guesses; if it passes, " + run
+                            ? "next: " + PathFormat.command("init --check ") + file + " to try the guesses; if it passes, " + run
                             : "next: " + run);
         }
         return ExitCode.VALID;
@@ -199,7 +200,7 @@ public final class InitCommand implements Callable<Integer> {
             System.out.println("FAILED  " + observer.problem().get());
             if (requests == null) {
                 System.out.println(
-                        "next: ./faultline init " + file + " --requests FILE, with curl commands or a HAR file"
+                        "next: " + PathFormat.command("init ") + file + " --requests FILE, with curl commands or a HAR file"
                                 + " that log in, create one thing and read it; or add --path PATH, whose GET reads stored data");
             }
             return ExitCode.INVALID;
@@ -268,8 +269,8 @@ public final class InitCommand implements Callable<Integer> {
 
     private String run() throws IOException {
         return ComposeSystem.tests(file, System.getenv()).isEmpty()
-                ? "./faultline run --system " + file + " --faults kill,pause"
-                : "./faultline run " + file;
+                ? PathFormat.command("run --system ") + file + " --faults kill,pause"
+                : PathFormat.command("run ") + file;
     }
 
     private static int project(Path folder) throws IOException {

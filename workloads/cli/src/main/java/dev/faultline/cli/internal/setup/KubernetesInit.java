@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.setup;
 
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.secret.Secrets;
@@ -61,7 +62,7 @@ final class KubernetesInit {
         Path settings = InitSettingsDraft.write(manifests, values);
         System.out.println("written to " + settings + ":");
         System.out.print(Files.readString(settings));
-        System.out.println("recommended: ./faultline init --observe " + manifests + valuesOption()
+        System.out.println("recommended: " + PathFormat.command("init --observe ") + manifests + valuesOption()
                 + " --context NAME deploys the system, and replaces these guesses with what it sees");
         return next(settings);
     }
@@ -101,7 +102,7 @@ final class KubernetesInit {
     }
 
     private int next(Path settings) {
-        System.out.println("next: check the comments in " + settings + ", then run ./faultline run " + settings
+        System.out.println("next: check the comments in " + settings + ", then run " + PathFormat.command("run ") + settings
                 + " --context " + Objects.requireNonNullElse(context, "NAME"));
         return ExitCode.VALID;
     }
