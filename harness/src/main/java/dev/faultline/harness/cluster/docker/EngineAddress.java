@@ -67,10 +67,14 @@ record EngineAddress(URI uri, Optional<Path> keys) {
         // Without keys, the client library has connected without TLS.
         Optional<Path> used = keys.filter(folder -> Files.exists(folder.resolve("ca.pem")));
         return Map.of(
-                "DOCKER_HOST", uri.getScheme().replaceFirst("^https?$", "tcp") + ":" + uri.getSchemeSpecificPart(),
-                "DOCKER_CONTEXT", "",
-                "DOCKER_TLS_VERIFY", used.isPresent() ? "1" : "",
-                "DOCKER_CERT_PATH", used.map(Path::toString).orElse(""));
+                "DOCKER_HOST",
+                uri.getScheme().replaceFirst("^https?$", "tcp") + ":" + uri.getSchemeSpecificPart(),
+                "DOCKER_CONTEXT",
+                "",
+                "DOCKER_TLS_VERIFY",
+                used.isPresent() ? "1" : "",
+                "DOCKER_CERT_PATH",
+                used.map(Path::toString).orElse(""));
     }
 
     /**

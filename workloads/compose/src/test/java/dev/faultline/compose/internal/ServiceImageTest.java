@@ -112,8 +112,7 @@ class ServiceImageTest {
 
     @Test
     void a_command_that_hangs_fails_at_its_time_limit() throws IOException, InterruptedException {
-        assertThat(new DockerImageCli(List.of("sleep", "600"), Map.of(), "", "")
-                        .run(Map.of(), Duration.ofMillis(100)))
+        assertThat(new DockerImageCli(List.of("sleep", "600"), Map.of(), "", "").run(Map.of(), Duration.ofMillis(100)))
                 .hasValueSatisfying(why -> assertThat(why).contains("did not finish within 0.1 s"));
     }
 

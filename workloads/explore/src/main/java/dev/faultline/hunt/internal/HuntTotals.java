@@ -270,9 +270,7 @@ public final class HuntTotals {
                             + "; raise --budget or --rounds, or name fewer with --workload");
         }
         Tally failover = styles.getOrDefault(InjectionStyle.FAILOVER.word(), Tally.NONE);
-        if (scope.testsCluster()
-                && failover.rounds() > 0
-                && failover.conclusive() + failovers.finalFailovers() == 0) {
+        if (scope.testsCluster() && failover.rounds() > 0 && failover.conclusive() + failovers.finalFailovers() == 0) {
             return Optional.of("no failover round was conclusive, and no final failover passed");
         }
         List<String> neverHeld = names(checks, CheckCoverage.REQUIRED::equals);

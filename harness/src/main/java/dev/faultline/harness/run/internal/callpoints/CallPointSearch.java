@@ -1,6 +1,5 @@
 package dev.faultline.harness.run.internal.callpoints;
 
-import java.util.Optional;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.fault.internal.call.CallEffect;
 import dev.faultline.harness.fault.internal.call.CallPoint;
@@ -18,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;

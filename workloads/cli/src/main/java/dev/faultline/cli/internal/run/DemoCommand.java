@@ -153,9 +153,11 @@ public final class DemoCommand implements Callable<Integer> {
         Optional<String> missing = new DockerSource().missing();
         if (missing.isPresent()) {
             console.line("Running in simulation because Docker is not available: " + missing.get());
-            console.line("With Docker, the demo tests real etcd in containers: " + PathFormat.command("demo --provider docker"));
+            console.line("With Docker, the demo tests real etcd in containers: "
+                    + PathFormat.command("demo --provider docker"));
         } else {
-            console.line("Running in Docker. For a simulated demo that takes seconds: " + PathFormat.command("demo --provider sim"));
+            console.line("Running in Docker. For a simulated demo that takes seconds: "
+                    + PathFormat.command("demo --provider sim"));
         }
         return missing.isEmpty();
     }

@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.setup;
 
-import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.compose.ObservedSection;
@@ -167,8 +167,8 @@ public final class InitCommand implements Callable<Integer> {
     /** @param tried whether the client of the section has succeeded on the running stack */
     private int next(String added, boolean tried) throws IOException {
         if (UNFINISHED.matcher(added.replace(UnresolvedProbePath.TO_DO, "")).find()) {
-            System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file
-                    + ", then run " + PathFormat.command("init --check ") + file);
+            System.out.println("next: follow the comments \"Fill in\" and \"To do\" in " + file + ", then run "
+                    + PathFormat.command("init --check ") + file);
         } else if (added.contains(UnresolvedProbePath.TO_DO)) {
             // A guessed path could be a static page, which would pass every test.
             System.out.println("next: " + PathFormat.command("init --check ") + file
@@ -178,7 +178,8 @@ public final class InitCommand implements Callable<Integer> {
             String run = run();
             System.out.println(
                     added.contains("# Guess:") && !tried
-                            ? "next: " + PathFormat.command("init --check ") + file + " to try the guesses; if it passes, " + run
+                            ? "next: " + PathFormat.command("init --check ") + file
+                                    + " to try the guesses; if it passes, " + run
                             : "next: " + run);
         }
         return ExitCode.VALID;
@@ -200,7 +201,8 @@ public final class InitCommand implements Callable<Integer> {
             System.out.println("FAILED  " + observer.problem().get());
             if (requests == null) {
                 System.out.println(
-                        "next: " + PathFormat.command("init ") + file + " --requests FILE, with curl commands or a HAR file"
+                        "next: " + PathFormat.command("init ") + file
+                                + " --requests FILE, with curl commands or a HAR file"
                                 + " that log in, create one thing and read it; or add --path PATH, whose GET reads stored data");
             }
             return ExitCode.INVALID;

@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.setup;
 
-import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
@@ -102,8 +102,8 @@ final class KubernetesInit {
     }
 
     private int next(Path settings) {
-        System.out.println("next: check the comments in " + settings + ", then run " + PathFormat.command("run ") + settings
-                + " --context " + Objects.requireNonNullElse(context, "NAME"));
+        System.out.println("next: check the comments in " + settings + ", then run " + PathFormat.command("run ")
+                + settings + " --context " + Objects.requireNonNullElse(context, "NAME"));
         return ExitCode.VALID;
     }
 
