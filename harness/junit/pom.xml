@@ -30,6 +30,13 @@
     <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>faultline-workloads-standard</artifactId>
+      <!-- OptionalLibrary lists it. -->
+      <exclusions>
+        <exclusion>
+          <groupId>net.thisptr</groupId>
+          <artifactId>jackson-jq</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

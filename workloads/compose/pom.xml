@@ -23,6 +23,12 @@
       <groupId>dev.faultline</groupId>
       <artifactId>faultline-workloads-standard</artifactId>
     </dependency>
+    <!-- A project that also has faultline-junit would otherwise inherit its exclusion. -->
+    <dependency>
+      <groupId>net.thisptr</groupId>
+      <artifactId>jackson-jq</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>

@@ -3,13 +3,14 @@ package dev.faultline.harness.internal;
 import dev.faultline.checkers.internal.BadInputException;
 
 /**
- * What the artifact {@code faultline-named-tests} leaves out. Code that a named test reaches must ask here before it uses a class of
- * one of these libraries, even in {@code instanceof}.
+ * What the artifact {@code faultline-named-tests} or {@code faultline-junit} leaves out. Code that their tests reach must ask here before
+ * it uses a class of one of these libraries, even in {@code instanceof}.
  */
 public enum OptionalLibrary {
     KUBERNETES("dev.faultline:faultline-kubernetes", "dev/faultline/kubernetes/internal/system/SystemRequest"),
     SIMULATION("dev.faultline:faultline-simulation", "dev/faultline/sim/SimulationSource"),
-    CERTIFICATES("org.bouncycastle:bcprov-lts8on", "org/bouncycastle/asn1/ASN1Encodable");
+    CERTIFICATES("org.bouncycastle:bcprov-lts8on", "org/bouncycastle/asn1/ASN1Encodable"),
+    JQ("net.thisptr:jackson-jq", "net/thisptr/jackson/jq/JsonQuery");
 
     private final String artifact;
     private final boolean present;

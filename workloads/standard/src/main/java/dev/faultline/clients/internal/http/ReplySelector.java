@@ -1,5 +1,6 @@
 package dev.faultline.clients.internal.http;
 
+import dev.faultline.harness.internal.OptionalLibrary;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -42,6 +43,7 @@ record ReplySelector(String text, List<Step> steps, Optional<JqFilter> filter, b
     /** @throws IllegalArgumentException if the text has none of these forms */
     static ReplySelector of(String text) {
         if (text.startsWith(JqFilter.PREFIX)) {
+            OptionalLibrary.JQ.requireFor("jq");
             JqFilter filter = new JqFilter(text.substring(JqFilter.PREFIX.length()));
             return new ReplySelector(
                     JqFilter.PREFIX + " " + filter.text().replace('\n', ' '), List.of(), Optional.of(filter), false);
