@@ -26,7 +26,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Dfaultline.archive=FILE}, the test takes that archive instead of building one.
  */
 @Tag("slow")
-@Tag("release")
 @ExtendWith(Containers.class)
 @Isolated("the build and the shrinking take all cores")
 class ArchiveIT {
@@ -128,6 +127,7 @@ class ArchiveIT {
     }
 
     @Test
+    @Tag("release")
     void the_archive_holds_what_the_manual_needs_and_knows_its_version() throws Exception {
         assertThat(Needed.files()).allSatisfy(file -> {
             assertThat(top.resolve(file)).isRegularFile();
@@ -147,12 +147,14 @@ class ArchiveIT {
     }
 
     @Test
+    @Tag("release")
     void the_demo_finds_the_shop_from_another_directory() throws Exception {
         assertThat(asUser(home, List.of(top + "/bin/faultline", "demo", "shop")).exitsWith(0))
                 .contains("is in charges more than once", "docs/examples/shop/compose.yaml no-double-charge");
     }
 
     @Test
+    @Tag("release")
     void the_simulated_tutorial_works() throws Exception {
         follow("docs/start/tutorial.md");
     }

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @ExtendWith(Containers.class)
 @Isolated("the hosts of a JVM have one name")
 @Tag("slow")
-@Tag("release")
 class HostServicesIT {
     @TempDir
     Path folder;
@@ -39,6 +38,7 @@ class HostServicesIT {
     }
 
     @Test
+    @Tag("release")
     void a_unit_of_systemd_has_every_fault() throws Exception {
         hosts = LentHosts.ofUnits(folder);
         proveEveryKindAndRestore();

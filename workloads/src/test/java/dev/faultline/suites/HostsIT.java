@@ -83,7 +83,6 @@ class HostsIT {
     }
 
     @Test
-    @Tag("release")
     void overlapping_and_triggered_faults_are_proved_and_leave_nothing_behind() throws Exception {
         String before = hosts.state();
         Path schedule = Files.writeString(folder.resolve("overlaps.json"), OVERLAPS);
@@ -138,7 +137,6 @@ class HostsIT {
 
     /** A laptop that was closed goes on where it was: with clients that write. */
     @Test
-    @Tag("release")
     void a_harness_that_slept_longer_than_hosts_wait_writes_to_nobodys_data() throws Exception {
         String before = hosts.state();
         Harness run = Harness.start(results("slept"), hosts.options("--time-limit=70"));
@@ -156,7 +154,6 @@ class HostsIT {
 
     /** The others still have the data of the run then, and are members of the same cluster. */
     @Test
-    @Tag("release")
     void a_host_that_is_started_anew_in_mid_run_gets_nothing_of_the_run() throws Exception {
         String before = hosts.state();
         Harness run = Harness.start(results("restarted"), hosts.options("--time-limit=25"));

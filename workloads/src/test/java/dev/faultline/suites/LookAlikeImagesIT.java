@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs images that have the traits of official ones, such as entry scripts, other users, musl, or no shell. Their Dockerfile lists them. */
 @ExtendWith(Containers.class)
 @Tag("slow")
-@Tag("release")
 class LookAlikeImagesIT {
     private static final Path STACKS = Path.of("src/test/resources/look-alikes");
 
@@ -52,6 +51,7 @@ class LookAlikeImagesIT {
 
     /** The setup step fails if it runs before the real server listens. */
     @Test
+    @Tag("release")
     void a_temporary_server_on_loopback_is_waited_out() throws Exception {
         Harness run = validRun(STACKS.resolve("loopback-first.yaml"), "--rate 10 --time-limit 3 --faults none");
 

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,6 +35,7 @@ class ProductStartIT {
 
     @ParameterizedTest(name = "{0}", quoteTextArguments = false)
     @MethodSource("products")
+    @Execution(ExecutionMode.CONCURRENT)
     void a_product_serves_and_one_kill_is_proved(Row row, @TempDir Path results) throws Exception {
         List<String> words = new ArrayList<>(List.of(
                 "run", "--faults=kill", "--fault-limit=kill=1", "--targets=one", "--time-limit=12", "--seed=1"));
