@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Containers.class)
 @Tag("cgroups")
 @Tag("slow")
-@Tag("release")
 @Isolated
 @Order(TestKubernetes.LAST)
 class KubernetesHarmIT {
@@ -107,6 +106,7 @@ class KubernetesHarmIT {
 
     @ParameterizedTest(name = "the harness survives: {0}")
     @ValueSource(booleans = {true, false})
+    @Tag("release")
     void a_partition_and_a_pause_end_within_a_minute_after_their_tools_are_killed(boolean harnessSurvives)
             throws Exception {
         startEtcd(text -> text);
@@ -158,6 +158,7 @@ class KubernetesHarmIT {
     }
 
     @Test
+    @Tag("release")
     void deletions_and_evictions_carry_the_uid_of_their_pod() throws Exception {
         startEtcd(text -> text);
         require(
