@@ -21,7 +21,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @ExtendWith(Containers.class)
 @Tag("cgroups")
 @Tag("slow")
-@Tag("release")
 @Isolated
 @Order(TestKubernetes.LAST)
 class KubernetesSafetyIT {
@@ -133,6 +132,7 @@ class KubernetesSafetyIT {
     }
 
     @Test
+    @Tag("release")
     void attaching_refuses_what_would_harm_other_pods_or_lose_data() throws Exception {
         etcd.start(RunningEtcd.OPT_IN, RunningEtcd.manifests().replace("      containers:", SCRATCH) + STRANGER);
         Kubectl tester = etcd.tester(directory);
@@ -226,6 +226,7 @@ class KubernetesSafetyIT {
     }
 
     @Test
+    @Tag("release")
     void sigterm_heals_the_faults_and_leaves_nothing() throws Exception {
         Harness run = injectThreeFaults(startEtcd(RunningEtcd.OPT_IN));
 
@@ -244,6 +245,7 @@ class KubernetesSafetyIT {
     }
 
     @Test
+    @Tag("release")
     void a_partition_a_pause_and_a_held_down_pod_end_within_a_minute_of_kill_9() throws Exception {
         Kubectl tester = startEtcd(RunningEtcd.OPT_IN);
         Harness run = injectThreeFaults(tester);
