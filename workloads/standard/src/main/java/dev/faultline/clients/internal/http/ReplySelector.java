@@ -1,9 +1,9 @@
 package dev.faultline.clients.internal.http;
 
-import dev.faultline.harness.internal.OptionalLibrary;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.faultline.harness.internal.OptionalLibrary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
