@@ -165,43 +165,58 @@ class GatewayIT {
         return cluster.shellCommand(node).replaceAll("^docker exec -it |-n1 bash$", "");
     }
 
-    /** The gateway joins the other network, because the engine would otherwise block the way to it anyway. */
+    /**
+     * The gateway joins the other network, because the engine would otherwise block the way to it anyway. That network is
+     * internal, or the engine could make it the gateway's default route, and would then publish the SSH port anew.
+     */
     @Test
     void it_forwards_neither_to_another_network_nor_to_the_engines_host() throws IOException {
         DockerClient docker = Engine.client();
-        ClusterContainers own = network(NodeAccessMode.PORTS);
-        ClusterContainers other = network(NodeAccessMode.ADDRESSES);
-        try (ServerSocket onHost = new ServerSocket(0, 1, InetAddress.getByName(own.gateway()))) {
-            String server = other.address("n1", 1);
-            other.start("n1", server, SshKey.fresh("client"), SshKey.fresh("host"));
-            String gateway = own.nameOf(Gateway.NAME);
-            docker.connectToNetworkCmd()
-                    .withNetworkId(other.nameOf("").replaceFirst("-$", ""))
-                    .withContainerId(gateway)
-                    .exec();
-            await(() -> greets(other.way(server).to(22)));
-
-            assertReset(own.way(server).to(22));
-            assertReset(own.way(own.gateway()).to(onHost.getLocalPort()));
-
-            own.exec(gateway, Duration.ofSeconds(10), List.of("iptables", "-t", "nat", "-F", "OUTPUT"))
-                    .orThrow();
-            assertThat(greets(own.way(server).to(22))).as("without the rules").isTrue();
-        } finally {
-            own.close();
-            other.close();
-        }
-    }
-
-    private static ClusterContainers network(NodeAccessMode access) {
-        return new ClusterContainers(
-                Engine.client(),
+        ClusterContainers own = new ClusterContainers(
+                docker,
                 Containerized.images(),
                 OwnerLabel.current(),
                 "gateway",
                 false,
                 name -> HostSettings.PLAIN,
-                Optional.of(access));
+                Optional.of(NodeAccessMode.PORTS));
+        String other = own.nameOf("other");
+        docker.createNetworkCmd()
+                .withName(other)
+                .withInternal(true)
+                .withLabels(OwnerLabel.current().labels("gateway"))
+                .exec();
+        try (ServerSocket onHost = new ServerSocket(0, 1, InetAddress.getByName(own.gateway()))) {
+            Node.Way inside = own.start("n1", own.address("n1", 1), SshKey.fresh("client"), SshKey.fresh("host"));
+            String gateway = own.nameOf(Gateway.NAME);
+            join(docker, gateway, other);
+            Node.Way outside = own.way(join(docker, own.nameOf("n1"), other));
+            await(() -> greets(inside.to(22)));
+
+            assertReset(outside.to(22));
+            assertReset(own.way(own.gateway()).to(onHost.getLocalPort()));
+
+            own.exec(gateway, Duration.ofSeconds(10), List.of("iptables", "-t", "nat", "-F", "OUTPUT"))
+                    .orThrow();
+            assertThat(greets(outside.to(22))).as("without the rules").isTrue();
+        } finally {
+            own.close();
+            docker.removeNetworkCmd(other).exec();
+        }
+    }
+
+    /** Returns the container's address in that network. */
+    private static String join(DockerClient docker, String container, String network) {
+        docker.connectToNetworkCmd()
+                .withNetworkId(network)
+                .withContainerId(container)
+                .exec();
+        return docker.inspectContainerCmd(container)
+                .exec()
+                .getNetworkSettings()
+                .getNetworks()
+                .get(network)
+                .getIpAddress();
     }
 
     private static boolean greets(InetSocketAddress sshd) {
