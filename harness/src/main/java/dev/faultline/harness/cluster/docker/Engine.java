@@ -3,6 +3,7 @@ package dev.faultline.harness.cluster.docker;
 import static java.util.Objects.requireNonNull;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.model.Version;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.internal.NodeAccessMode;
 import dev.faultline.harness.cluster.internal.PublishedSsh;
@@ -29,6 +30,8 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.EnvironmentAndSystemPropertyClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
+import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
+import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
 import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
@@ -178,15 +181,24 @@ final class Engine {
     }
 
     private static DockerClient open(TransportConfig transport) {
-        DockerClient connected = DockerClientProviderStrategy.getClientForConfig(transport);
-        if ("windows".equals(connected.versionCmd().exec().getOperatingSystem())) {
+        var plain = (DockerClientImpl) DockerClientProviderStrategy.getClientForConfig(transport);
+        Version version = plain.versionCmd().exec();
+        if ("windows".equals(version.getOperatingSystem())) {
             throw new IllegalStateException("the one there runs Windows containers; switch it to Linux containers");
         }
+        String api = Optional.ofNullable(System.getProperty(API_VERSION))
+                .orElseGet(() -> negotiate(version.getApiVersion(), Optional.ofNullable(version.getMinAPIVersion())));
+        DockerClient connected = DockerClientImpl.getInstance(
+                new RegistryLoginConfig(DefaultDockerClientConfig.createDefaultConfigBuilder()
+                        .withDockerHost(transport.getDockerHost().toString())
+                        .withApiVersion(api)
+                        .build()),
+                plain.getHttpClient());
         ADDRESSES.put(connected, EngineAddress.of(transport));
         return connected;
     }
 
-    /** With TLS or a named pipe, only the client library can contact the daemon, so it chooses the API version. */
+    /** With TLS or a named pipe, only the client library can contact the daemon, so it makes the first request. */
     private static Optional<TransportConfig> transport(EngineAddress candidate) {
         TransportConfig.TransportConfigBuilder transport =
                 TransportConfig.builder().dockerHost(candidate.uri());

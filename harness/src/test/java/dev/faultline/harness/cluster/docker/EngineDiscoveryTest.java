@@ -49,14 +49,31 @@ class EngineDiscoveryTest {
         }
     }
 
+    /** Prints the user whose login a new container from Docker Hub gets. */
+    static final class Login {
+        private Login() {}
+
+        public static void main(String[] arguments) {
+            System.out.println("user: "
+                    + Engine.client()
+                            .createContainerCmd("redis:7")
+                            .getAuthConfig()
+                            .getUsername());
+        }
+    }
+
     private String connect(Map<String, String> variables) throws IOException, InterruptedException {
+        return run(Connect.class, variables);
+    }
+
+    private String run(Class<?> main, Map<String, String> variables) throws IOException, InterruptedException {
         ProcessBuilder java = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-Duser.home=" + home,
                 "-cp",
                 System.getProperty("java.class.path"),
-                Connect.class.getName());
+                main.getName());
         java.environment().clear();
         java.environment().put("PATH", home.toString());
         java.environment().putAll(variables);
@@ -66,8 +83,11 @@ class EngineDiscoveryTest {
     }
 
     private void dockerCommand(String context, String host) throws IOException {
-        Path command =
-                Files.writeString(home.resolve("docker"), "#!/bin/sh\nprintf '" + context + "\\t" + host + "'\n");
+        program("docker", "printf '" + context + "\\t" + host + "'");
+    }
+
+    private void program(String name, String script) throws IOException {
+        Path command = Files.writeString(home.resolve(name), "#!/bin/sh\n" + script + "\n");
         assertThat(command.toFile().setExecutable(true)).isTrue();
     }
 
@@ -101,6 +121,22 @@ class EngineDiscoveryTest {
         dockerCommand("colima", engine.address().toString());
 
         assertThat(connect(Map.of())).contains("connected: null");
+    }
+
+    @Test
+    void containers_and_logins_need_no_engine_that_testcontainers_finds() throws IOException, InterruptedException {
+        Files.writeString(
+                Files.createDirectory(home.resolve(".docker")).resolve("config.json"), "{\"credsStore\": \"test\"}");
+        program(
+                "docker-credential-test",
+                "read server; printf '{\"Username\": \"%s\", \"Secret\": \"s\"}' \"$server\"");
+        property("tc.host");
+        try (FakeEngine ofContext = new FakeEngine("1.41")) {
+            dockerCommand("colima", ofContext.address().toString());
+
+            assertThat(run(Login.class, Map.of())).contains("user: https://index.docker.io/v1/");
+            assertThat(engine.requests).isEmpty();
+        }
     }
 
     @Test

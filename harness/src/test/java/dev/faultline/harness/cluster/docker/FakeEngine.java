@@ -55,7 +55,7 @@ final class FakeEngine implements AutoCloseable {
         });
         server.start();
         on("GET /_ping", 200, "OK");
-        on("GET /version", 200, "{\"Os\": \"linux\"}");
+        on("GET /version", 200, "{\"Os\": \"linux\", \"ApiVersion\": \"" + apiVersion + "\"}");
         on("GET /networks", 200, "[]");
         on("POST /networks/create", 201, "{\"Id\": \"network\", \"Warning\": \"\"}");
         on("POST /containers/create", 201, "{\"Id\": \"container\", \"Warnings\": []}");
