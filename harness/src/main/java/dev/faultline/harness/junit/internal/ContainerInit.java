@@ -75,6 +75,14 @@ record ContainerInit(Shell shell) {
 
     /** The mount of a volume with the keeper. The volume is named after its image, and is kept like that image. */
     static synchronized Bind mount(DockerClient docker, String image) {
+        try {
+            docker.inspectImageCmd(image).exec();
+        } catch (NotFoundException e) {
+            throw new IllegalStateException(
+                    "the engine of Testcontainers lacks " + image + ", which Faultline has built;"
+                            + " if they use different engines, set DOCKER_HOST to that of Testcontainers",
+                    e);
+        }
         String volume = image.replaceAll("[/:]", "-");
         // The engine fills an empty volume from the image of the first container that uses it.
         CreateContainerCmd filler = docker.createContainerCmd(image)
@@ -83,14 +91,7 @@ record ContainerInit(Shell shell) {
                         .withNetworkMode("none")
                         .withAutoRemove(true)
                         .withBinds(new Bind(volume, new Volume(DIRECTORY))));
-        try {
-            docker.startContainerCmd(filler.exec().getId()).exec();
-        } catch (NotFoundException e) {
-            throw new IllegalStateException(
-                    "Testcontainers uses another engine than Faultline, which built " + image
-                            + "; set DOCKER_HOST to the engine of Testcontainers",
-                    e);
-        }
+        docker.startContainerCmd(filler.exec().getId()).exec();
         return new Bind(volume, new Volume(DIRECTORY), AccessMode.ro);
     }
 

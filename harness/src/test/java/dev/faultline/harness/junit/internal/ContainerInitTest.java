@@ -14,7 +14,7 @@ import org.testcontainers.dockerclient.TransportConfig;
 
 class ContainerInitTest {
     @Test
-    void an_engine_without_faultlines_image_is_named_as_another_engine() throws IOException {
+    void an_engine_without_faultlines_image_is_named_with_the_likely_cause() throws IOException {
         HttpServer engine = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         engine.createContext("/", exchange -> {
             exchange.getRequestBody().readAllBytes();
@@ -26,8 +26,8 @@ class ContainerInitTest {
         try (DockerClient docker = DockerClientProviderStrategy.getClientForConfig(
                 TransportConfig.builder().dockerHost(address).build())) {
             assertThatThrownBy(() -> ContainerInit.mount(docker, "faultline/keeper:1"))
-                    .hasMessage("Testcontainers uses another engine than Faultline, which built faultline/keeper:1;"
-                            + " set DOCKER_HOST to the engine of Testcontainers");
+                    .hasMessage("the engine of Testcontainers lacks faultline/keeper:1, which Faultline has built;"
+                            + " if they use different engines, set DOCKER_HOST to that of Testcontainers");
         } finally {
             engine.stop(0);
         }
