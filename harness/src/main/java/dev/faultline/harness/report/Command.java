@@ -18,6 +18,8 @@ public final class Command {
 
     private static final Pattern EXPECTED = Pattern.compile(" --expect[ =][a-z]+(?= |$)");
 
+    private static final Pattern RUN = Pattern.compile("(\\S*faultline|'[^']*faultline') run ");
+
     private Command() {}
 
     /** Returns the command that checks the stored run again. */
@@ -44,12 +46,12 @@ public final class Command {
     }
 
     /**
-     * Returns the same test with this schedule; empty if it is not a {@code ./faultline run} command or has no fault
+     * Returns the same test with this schedule; empty if it is not a {@code faultline run} command or has no fault
      * options.
      */
     public static Optional<String> withSchedule(String command, String schedule) {
         String without = DRAWN.matcher(command).replaceAll("");
-        return without.equals(command) || !command.startsWith("./faultline run ")
+        return without.equals(command) || !RUN.matcher(command).lookingAt()
                 ? Optional.empty()
                 : Optional.of(without + " --schedule " + quoted(schedule));
     }

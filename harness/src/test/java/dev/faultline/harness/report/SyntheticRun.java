@@ -159,9 +159,17 @@ public final class SyntheticRun {
     }
 
     public static ReportInput with(ReportInput run, VerdictRecord verdict) {
+        return with(run, run.test(), verdict);
+    }
+
+    public static ReportInput with(ReportInput run, TestRecord test) {
+        return with(run, test, run.verdict());
+    }
+
+    private static ReportInput with(ReportInput run, TestRecord test, VerdictRecord verdict) {
         return new ReportInput(
                 run.path(),
-                run.test(),
+                test,
                 run.faults(),
                 verdict,
                 run.calls(),

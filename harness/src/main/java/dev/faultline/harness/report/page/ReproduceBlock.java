@@ -8,9 +8,13 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.CallPointsRecord;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The commands that repeat the run, vary it, or check its files again. */
 record ReproduceBlock(ReportInput run) {
+    private static final Pattern LAUNCHER = Pattern.compile("([\\w./-]*faultline|'[^']*faultline')(?= )");
+
     /** The load of a schedule is not extended, so its time limit must cover the faults for which this load was. */
     private String withTimeForEveryFault(String command) {
         double limit = run.test().timeLimitSeconds();
@@ -46,19 +50,13 @@ record ReproduceBlock(ReportInput run) {
                     .ifPresent(c -> command(html, "Inject the same faults into the same nodes", variables.around(c)));
         }
         if (has("replay.json")) {
-            command(
-                    html,
-                    "Replay it, and print the messages around the failure",
-                    "./faultline replay " + Command.quoted(run.path()) + " --story");
+            command(html, "Replay it, and print the messages around the failure", onThisRun("replay") + " --story");
         }
         if ((has("replay.json") || (run.invalid() && !run.faults().faults().isEmpty()))
                 && inner.contains("faultline run ")
                 && scheduled
                 && !has("shrunk-from.json")) {
-            command(
-                    html,
-                    "Shrink it to the smallest run that still fails",
-                    "./faultline shrink " + Command.quoted(run.path()));
+            command(html, "Shrink it to the smallest run that still fails", onThisRun("shrink"));
         }
         if (run.invalid()) {
             Command.withoutOptions(inner)
@@ -68,10 +66,18 @@ record ReproduceBlock(ReportInput run) {
             command(html, "Run the stored script", Command.quoted(run.path() + "/replay.sh"));
         }
         if (run.valid() || run.invalid() || run.verdict().causes().isEmpty()) {
-            command(html, "Check the stored history again", Command.analyze(run.path()));
+            command(html, "Check the stored history again", onThisRun("analyze"));
         }
-        command(html, "Share it as a zip file", "./faultline pack " + Command.quoted(run.path()));
+        command(html, "Share it as a zip file", onThisRun("pack"));
         html.close().close();
+    }
+
+    /** Starts Faultline as the run's own command does, because the reader may have no clone. */
+    private String onThisRun(String subcommand) {
+        Matcher launcher =
+                LAUNCHER.matcher(run.test().variables().inner(run.test().command()));
+        return (launcher.lookingAt() ? launcher.group() : "./faultline") + " " + subcommand + " "
+                + Command.quoted(run.path());
     }
 
     private boolean has(String file) {
