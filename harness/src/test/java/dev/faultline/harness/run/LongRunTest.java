@@ -127,7 +127,7 @@ class LongRunTest {
                 Recorded.faults(Recorded.window(Recorded.PROOF, Recorded.nanos(2000), List.of(), null)));
 
         assertThat(judge(BY_KEY, WINDOW).withoutReport(folder).sentence())
-                .endsWith("; quorum allowed outages of unmeasured length during 1 earlier fault");
+                .endsWith("; outages of unmeasured length are excused because 1 earlier fault left too few nodes");
     }
 
     @Test

@@ -38,9 +38,9 @@ final class ToleratedEventRemarks {
                 + seconds(outages.stream().mapToLong(FaultOutage::nanos).sum());
         return List.of(new RuleResult.Excuse(
                 outages.size() == 1
-                        ? "quorum allowed an outage of " + length + " during " + during
-                        : "quorum allowed " + outages.size() + " outages of " + length + " in all, the longest during "
-                                + during));
+                        ? "an outage of " + length + " is excused because " + during + " left too few nodes"
+                        : outages.size() + " outages of " + length + " in all are excused because faults left too few"
+                                + " nodes, the longest during " + during));
     }
 
     /** The metrics of a long history cover only its end. */
@@ -51,8 +51,8 @@ final class ToleratedEventRemarks {
                 .count();
         return count == 0
                 ? List.of()
-                : List.of(new RuleResult.Excuse("quorum allowed outages of unmeasured length during " + count
-                        + (count == 1 ? " earlier fault" : " earlier faults")));
+                : List.of(new RuleResult.Excuse("outages of unmeasured length are excused because " + count
+                        + (count == 1 ? " earlier fault" : " earlier faults") + " left too few nodes"));
     }
 
     /** The restarts may also explain a failure, so every verdict counts them. */

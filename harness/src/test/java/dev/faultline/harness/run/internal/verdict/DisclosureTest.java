@@ -175,9 +175,10 @@ class DisclosureTest {
         load(3000, 6000);
         VerdictRecord verdict = judge(List.of("p99<1s"), kill(List.of("n3"), NOBODY));
         assertThat(verdict.verdict()).isEqualTo("valid");
-        assertThat(verdict.sentence()).endsWith("; quorum allowed an outage of 3.0 s during F1 (kill n3)");
+        assertThat(verdict.sentence())
+                .endsWith("; an outage of 3.0 s is excused because F1 (kill n3) left too few nodes");
         assertThat(verdict.notChecked()).containsExactly("availability (no --objective for it; it was 69.72 %)");
-        assertThat(folder.report()).content().contains("quorum allowed an outage", "Not checked: ");
+        assertThat(folder.report()).content().contains("an outage of 3.0 s is excused", "Not checked: ");
         assertThat(Json.read(folder.verdict(), VerdictRecord.class).notChecked())
                 .isEqualTo(verdict.notChecked());
     }
