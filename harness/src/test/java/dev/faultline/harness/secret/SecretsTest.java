@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -156,11 +157,24 @@ class SecretsTest {
     }
 
     @Test
-    void eachLineOfAKeyAndAllOfAVeryLongOneIsMasked() {
-        String endless = IntStream.range(0, 5000).mapToObj(i -> "+/" + i).collect(Collectors.joining());
-        Secrets.addSetting("TLS_KEY", "Tu6Vw7Xy8\nZa9Bc0De1\n" + endless);
+    void eachLineOfAKeyIsMasked() {
+        Secrets.addSetting("TLS_KEY", "Tu6Vw7Xy8\nZa9Bc0De1\nFg2Hi3Jk4");
 
-        assertThat(Secrets.mask("1: Za9Bc0De1\n2: " + endless + ".")).isEqualTo("1: ***\n2: ***.");
+        assertThat(Secrets.mask("1: Za9Bc0De1\n2: Fg2Hi3Jk4.")).isEqualTo("1: ***\n2: ***.");
+    }
+
+    /** This key stays out of the process's set, where its hundreds of parts would slow every later test. */
+    @Test
+    void allOfAVeryLongLineIsMarked() {
+        String endless = IntStream.range(0, 5000).mapToObj(i -> "+/" + i).collect(Collectors.joining());
+        BitSet marked = new BitSet();
+
+        SecretEncoding.of(Secret.of("TLS_KEY", "Tu6Vw7Xy8\n" + endless))
+                .forEach(spelling -> spelling.mark("2: " + endless + ".", marked));
+
+        assertThat(marked.nextSetBit(0)).isEqualTo(3);
+        assertThat(marked.nextClearBit(3)).isEqualTo(3 + endless.length());
+        assertThat(marked.cardinality()).isEqualTo(endless.length());
     }
 
     @Test
