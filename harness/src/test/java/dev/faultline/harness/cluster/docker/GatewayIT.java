@@ -167,7 +167,7 @@ class GatewayIT {
 
     /**
      * The gateway joins the other network, because the engine would otherwise block the way to it anyway. That network is
-     * internal, or the engine could make it the gateway's default route, and would then publish the SSH port anew.
+     * internal, or the engine could make it the gateway's default route, and would then publish the SSH port again.
      */
     @Test
     void it_forwards_neither_to_another_network_nor_to_the_engines_host() throws IOException {
