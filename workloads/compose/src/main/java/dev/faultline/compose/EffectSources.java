@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.checkers.internal.journey.JourneyChecker;
 import dev.faultline.clients.internal.http.SetDeclaration;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The commands and the services that a set's effects name. The HTTP client parses their other keys. */
+/** The commands and the services that the effects of a set or a journey name. The HTTP client parses their other keys. */
 final class EffectSources implements SetDeclaration.Sources {
     private final Map<String, UserCommand> commands = new HashMap<>();
     private final Map<String, Target> targets = new HashMap<>();
@@ -31,16 +32,19 @@ final class EffectSources implements SetDeclaration.Sources {
 
     /** @param ports those of the services that are nodes */
     EffectSources(Setting section, DeclaredChecks.Reader reader, Map<String, Ports> ports) {
-        Optional<Setting> declared = reader.http()
-                .flatMap(http -> section.need("client").hasEntries()
-                        ? section.need("client").get("set")
-                        : Optional.empty())
-                .flatMap(set -> set.get(SetDeclaration.EFFECTS));
-        for (Setting effect : declared.map(Setting::entries).orElse(List.of())) {
-            if (effect.hasEntries() && effect.get("run").isPresent()) {
-                commands.put(effect.name(), reader.command(effect, false));
-            } else if (effect.hasEntries() && effect.get("in").isPresent()) {
-                targets.put(effect.name(), target(effect, reader.service(effect, false), ports));
+        Optional<Setting> client =
+                reader.http().map(http -> section.need("client")).filter(Setting::hasEntries);
+        for (String workload : List.of("set", JourneyChecker.NAME)) {
+            Optional<Setting> declared = client.flatMap(all -> all.get(workload))
+                    .filter(Setting::hasEntries)
+                    .flatMap(one -> one.get(SetDeclaration.EFFECTS));
+            for (Setting effect : declared.map(Setting::entries).orElse(List.of())) {
+                String name = workload.equals("set") ? effect.name() : workload + "." + effect.name();
+                if (effect.hasEntries() && effect.get("run").isPresent()) {
+                    commands.put(name, reader.command(effect, false));
+                } else if (effect.hasEntries() && effect.get("in").isPresent()) {
+                    targets.put(name, target(effect, reader.service(effect, false), ports));
+                }
             }
         }
         reader.http().ifPresent(http -> http.set().readEffectsFrom(this));

@@ -11,6 +11,11 @@ public interface DeclaresWrites {
     /** The lists that each value of the workload must reach. */
     List<EffectList> effects(String workload);
 
+    /** The lists that a journey reads at its end. Each has the number of a replay for each entry with one of its names. */
+    default List<EffectList> journeyEffects() {
+        return List.of();
+    }
+
     /** Whether the server's IDs identify the workload's elements, so that the row of an unanswered write cannot be recognized. */
     default boolean usesServerIds(String workload) {
         return false;

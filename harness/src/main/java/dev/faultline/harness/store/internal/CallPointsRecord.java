@@ -83,7 +83,11 @@ public record CallPointsRecord(
         NOT_TRIED,
         NOT_REACHED,
         /** The fault was proved, but the data was never seen right again, perhaps because of another trial. */
-        UNDECIDED
+        UNDECIDED,
+        /** The fault was proved, but the replies of the journey do not say whether it did harm. */
+        UNJUDGED,
+        /** The trial belongs to a finding of the journey. */
+        ENDS_WRONG
     }
 
     /** A trial that may have caused the violation, with the messages of its operation. */

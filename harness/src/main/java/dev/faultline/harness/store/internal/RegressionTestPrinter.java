@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.faultline.checkers.internal.journey.JourneyChecker;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.store.internal.LaunchRecord.Launcher;
 import dev.faultline.harness.store.internal.LaunchRecord.Option;
@@ -42,10 +43,24 @@ public final class RegressionTestPrinter {
         if (launch.launcher() != Launcher.SHELL) {
             return ".trap(" + TextNode.valueOf(trap) + ")";
         }
+        return name(trap) + ": " + yaml(keys(trap, workload, launch));
+    }
+
+    /** The same for one step of a journey. */
+    public static String printForStep(String trap, int step, LaunchRecord launch) {
+        if (launch.launcher() != Launcher.SHELL) {
+            return print(trap, JourneyChecker.NAME, launch) + ".option(\"step\", \"" + step + "\")";
+        }
+        ObjectNode keys = keys(trap, JourneyChecker.NAME, launch);
+        keys.withObjectProperty("options").put("step", step);
+        return name(trap) + "-in-step-" + step + ": " + yaml(keys);
+    }
+
+    private static ObjectNode keys(String trap, String workload, LaunchRecord launch) {
         ObjectNode keys =
                 JsonNodeFactory.instance.objectNode().put("workload", workload).put("trap", literal(trap));
         originalKeys(launch).properties().forEach(key -> keys.putIfAbsent(key.getKey(), key.getValue()));
-        return name(trap) + ": " + yaml(keys);
+        return keys;
     }
 
     private static String name(String trap) {

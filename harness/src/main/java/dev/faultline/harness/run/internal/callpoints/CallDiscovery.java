@@ -19,7 +19,7 @@ record CallDiscovery(
         SearchTimer timer,
         SearchRequest request) {
     private static final int OBSERVATIONS = 3;
-    private static final Duration WORK_TIME_MIN = Duration.ofMillis(400);
+    static final Duration WORK_TIME_MIN = Duration.ofMillis(400);
 
     /** The share of the idle time after which a message must recur. */
     private static final int IDLE_PARTS = 6;
@@ -75,21 +75,27 @@ record CallDiscovery(
                 workTime = timer.since(servedAt).multipliedBy(3).dividedBy(2);
             }
         }
-        Served last = observed.get(OBSERVATIONS - 1);
-        Map<CallPoint, CallMessage> points = last.trace().points();
-        Set<CallPoint> required = new HashSet<>(points.keySet());
-        for (Served one : observed) {
-            one.trace().points().forEach((point, message) -> points.merge(point, message, CallDiscovery::moreDurable));
-            required.retainAll(one.trace().points().keySet());
-        }
-        return new OperationProfile(
+        return profile(
                 function,
-                points,
-                required,
-                last.trace().steps(),
-                Math.max(1, last.operation().rivals().size()),
-                last.latency(),
+                observed.stream()
+                        .map(one -> new Observation(one.trace(), one.latency()))
+                        .toList(),
+                Math.max(1, observed.get(OBSERVATIONS - 1).operation().rivals().size()),
                 workTime);
+    }
+
+    /** The calls of one operation without a fault, and how long its client waited. */
+    record Observation(OperationTrace trace, Duration latency) {}
+
+    static OperationProfile profile(String function, List<Observation> observed, int rivals, Duration workTime) {
+        Observation last = observed.get(observed.size() - 1);
+        Map<CallPoint, CallMessage> points = last.trace.points();
+        Set<CallPoint> required = new HashSet<>(points.keySet());
+        for (Observation one : observed) {
+            one.trace.points().forEach((point, message) -> points.merge(point, message, CallDiscovery::moreDurable));
+            required.retainAll(one.trace.points().keySet());
+        }
+        return new OperationProfile(function, points, required, last.trace.steps(), rivals, last.latency, workTime);
     }
 
     /** One name may stand for a read in one operation, and for a write in another. */
@@ -97,7 +103,7 @@ record CallDiscovery(
         return one.durability().compareTo(other.durability()) > 0 ? one : other;
     }
 
-    private void requireRight() {
+    void requireRight() {
         if (!inspector.becomesRight(request.recoveryTime())) {
             throw new SearchEnded("the data was not right before any fault: "
                     + inspector.problems().get(0).sentence());

@@ -1,7 +1,10 @@
 package dev.faultline.harness.run.internal.callpoints;
 
+import dev.faultline.checkers.verdict.Checker;
+import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.internal.ExpectsFinalState;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.call.CallTraffic;
@@ -113,17 +116,19 @@ public final class CallPointDriver implements RunParticipant, SearchDriver {
         UnrelayedTraffic unrelayed = new UnrelayedTraffic(field.cluster(), links);
         SearchTimer timer = new SearchTimer(field.clock(), run.stopped);
         TrialClients clients = new TrialClients(test.workload(), test.clientShape(), test.options(), timer);
-        DataInspector inspector =
-                new DataInspector(clients, running, test.workload().checker(test.options()), readsMayLag(), timer);
+        // A journey goes on after a wrong reply, and keeps a log of its own. Its inspections are only for the user's
+        // checks.
+        boolean journey = test.workload() instanceof ReplaysJourney;
+        Checker checker = journey ? any -> Verdict.valid() : test.workload().checker(test.options());
+        DataInspector inspector = new DataInspector(clients, running, checker, readsMayLag(), timer);
         CallPointSearch search =
                 new CallPointSearch(request(field), clients, inspector, running, traffic, timer, run.progress);
         expectedEnd = search::expectedEnd;
         Thread thread = DaemonThreads.start("call-points", search);
         try {
-            interpreter.run(clients.operations.recording(new Switch(
-                    run.retries.reportedTo(withEnding.apply(clients.operations)),
-                    search::hasWaitedInVain,
-                    briefEnding)));
+            Generator load = new Switch(
+                    run.retries.reportedTo(withEnding.apply(clients.operations)), search::hasWaitedInVain, briefEnding);
+            interpreter.run(journey ? load : clients.operations.recording(load));
         } finally {
             timer.stop();
             unrelayed.stop();
@@ -136,7 +141,7 @@ public final class CallPointDriver implements RunParticipant, SearchDriver {
             run.checks.skipWait();
         }
         unrelayed.record(traffic.skippedUndecoded(), links.tls()).write(run.folder);
-        search.record().write(run.folder);
+        search.store(run.folder);
         return search.expectedEnd();
     }
 

@@ -6,6 +6,7 @@ import dev.faultline.harness.fault.internal.call.CallTraffic;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.CallPointsRecord;
 import dev.faultline.harness.store.internal.CallPointsRecord.Outcome;
 import dev.faultline.harness.store.internal.CallPointsRecord.Violation;
@@ -46,6 +47,7 @@ final class CallPointSearch implements Runnable {
     private final SearchProgress progress;
     private final RecoveryCalls recovery;
     private final TracedOperations operations;
+    private final TrialRoutine routine;
     private final TrialPerformer performer;
     private final TrialPlanner planner;
     private final TrialJudge judge;
@@ -69,14 +71,22 @@ final class CallPointSearch implements Runnable {
         this.traffic = traffic;
         this.timer = timer;
         this.system = system;
-        log = new TrialLog(request.startTime(), inspector::usualTime);
+        log = new TrialLog(request.startTime(), this::timeBetweenTrials);
         this.progress = new SearchProgress(request, log, timer, progress);
         recovery = new RecoveryCalls(timer, inspector::rightAt);
         operations = new TracedOperations(clients, inspector, system, traffic, timer, request, recovery);
-        performer = new TrialPerformer(operations, clients, system, traffic, timer);
+        routine = clients.journeyStep()
+                .<TrialRoutine>map(step -> new JourneyRoutine(
+                        new JourneyRoutine.Parts(request, clients, operations, recovery, this.progress, timer), step))
+                .orElseGet(() -> new SingleOperationRoutine(request, clients, operations, inspector));
+        performer = new TrialPerformer(routine, operations, clients, system, traffic, timer);
         planner = new TrialPlanner(profiles, clients::isRead, system);
         ViolationTracer blame = new ViolationTracer(request, log, clients, inspector, performer);
         judge = new TrialJudge(request, inspector, blame, this.progress, timer);
+    }
+
+    private Duration timeBetweenTrials() {
+        return inspector.usualTime().plus(routine.timeAroundTrial());
     }
 
     @Override
@@ -110,15 +120,12 @@ final class CallPointSearch implements Runnable {
 
     private void discover() {
         CallDiscovery discovery = new CallDiscovery(operations, inspector, traffic, timer, request);
-        List<String> functions = discovery.warmUp(clients.functions());
-        clients.functions().stream()
-                .filter(function -> !functions.contains(function))
-                .forEach(function -> notes.add("the load sent no " + function + ", so its calls were not tried"));
+        routine.warmUp(discovery, notes::add);
         if (system.declineUnreadTls()) {
-            discovery.warmUp(functions);
+            routine.warmUp(discovery, notes::add);
         }
         idle = discovery.watchIdle();
-        functions.forEach(function -> profiles.add(operations.remember(discovery.observe(function))));
+        profiles.addAll(routine.observe(discovery, notes::add));
         recovery.exclude(traffic.seen());
         progress.report(
                 "calls",
@@ -156,12 +163,18 @@ final class CallPointSearch implements Runnable {
             for (CallScope scope : scopes) {
                 tryInRecovery(recovery.take(scope), effects.apply(scope));
             }
-            judge.awaitRedelivery(mayRedeliver());
+            conclude();
         } while (scopes.stream().anyMatch(recovery::hasMore));
         String cut = "only the first " + RecoveryCalls.CALLS_MAX + " call points of retries and recoveries were tried";
         if (scopes.stream().anyMatch(recovery::isFull) && !notes.contains(cut)) {
             notes.add(cut);
         }
+    }
+
+    /** After a certain violation, only the user's own checks are worth the wait for redeliveries. */
+    private void conclude() {
+        boolean violated = routine.conclude(performer, mayRedeliver());
+        judge.awaitRedelivery(violated ? system.hasEffectsOrChecks() : mayRedeliver());
     }
 
     private void tryInRecovery(List<RecoveryCalls.Call> calls, List<CallEffect> effects) {
@@ -233,7 +246,7 @@ final class CallPointSearch implements Runnable {
         if (!reached.getAsBoolean()) {
             throw new SearchEnded("the trap '" + CallTrap.text(chain) + "' never sprang");
         }
-        judge.awaitRedelivery(mayRedeliver());
+        conclude();
     }
 
     private List<CallTrial> plan(List<CallTrial> trials) {
@@ -246,6 +259,7 @@ final class CallPointSearch implements Runnable {
     private void tryAll(List<CallTrial> trials) {
         for (CallTrial trial : trials) {
             if (progress.isPastTimeLimit()) {
+                routine.conclude(performer, false);
                 judge.requireRight();
                 throw new SearchEnded("it reached its --time-limit with about "
                         + log.timeLeft().toSeconds() + " s of trials left");
@@ -256,7 +270,7 @@ final class CallPointSearch implements Runnable {
             int attempts = trial.isRequired() ? ATTEMPTS : 1;
             try {
                 while (!attempt(trial) && --attempts > 0) {
-                    awaitService(trial.operation);
+                    routine.awaitService(trial.operation);
                 }
             } finally {
                 trial.took = timer.since(start);
@@ -272,29 +286,18 @@ final class CallPointSearch implements Runnable {
             log.sprung.add(trial);
             recovery.follow(trial);
         });
+        routine.afterFault(trial, performer);
         judge.afterTrial(trial, sprung);
         if (sprung && trial.last().effect() != CallEffect.RACE) {
-            awaitService(trial.operation);
+            routine.awaitService(trial.operation);
         }
         return sprung;
-    }
-
-    /** A worker has no port, so only its calls or their results show that it is back. */
-    private void awaitService(OperationProfile usual) {
-        OperationTrace trace = operations.serve(usual.function()).trace();
-        if (!operations.awaitWork(usual)) {
-            inspector.watch(
-                    request.recoveryTime(),
-                    () -> inspector.problems().isEmpty()
-                            || trace.points().keySet().containsAll(usual.required()));
-            operations.awaitQuiet();
-        }
     }
 
     /** Whether anything was declared or seen that could repeat interrupted work after the client has its reply. */
     private boolean mayRedeliver() {
         return system.hasEffectsOrChecks()
-                || !clients.hasScripts()
+                || !routine.readsResults()
                 || !idle.silent()
                 || operations.hasSeenLateCalls()
                 || recovery.hasSeenAny()
@@ -321,6 +324,12 @@ final class CallPointSearch implements Runnable {
     boolean hasWaitedInVain() {
         Violation found = judge.violation();
         return found != null && found.mayBeLate();
+    }
+
+    /** Stores what the search has done. */
+    void store(RunFolder folder) {
+        routine.store(folder);
+        record().write(folder);
     }
 
     /** What the search has done. Call it after the final operations, which may show a violation that no inspection could see. */

@@ -24,4 +24,8 @@ record OperationProfile(
         List<CallPointsRecord.Step> steps,
         int rivals,
         Duration latency,
-        Duration workTime) {}
+        Duration workTime) {
+    OperationProfile withPoints(Map<CallPoint, CallMessage> fewer) {
+        return new OperationProfile(function, fewer, required, steps, rivals, latency, workTime);
+    }
+}

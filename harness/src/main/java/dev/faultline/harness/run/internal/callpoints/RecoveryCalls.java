@@ -49,6 +49,10 @@ final class RecoveryCalls implements Consumer<CallMessage> {
         }
     }
 
+    synchronized void stopFollowing() {
+        cause = null;
+    }
+
     @Override
     public synchronized void accept(CallMessage message) {
         CallScope scope = CallScope.of(message);

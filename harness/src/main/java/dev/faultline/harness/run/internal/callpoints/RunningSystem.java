@@ -46,6 +46,7 @@ final class RunningSystem implements SearchedSystem {
     private final OnDemandFaults faults;
     private final Predicate<Set<String>> mayHit;
     private final RelayedLinks links;
+    private final JourneyEffectReader journeyEffects;
     private final AtomicInteger openOperations = new AtomicInteger();
     private final AtomicInteger applicationCrashes = new AtomicInteger();
     private final Map<Invocation, Future<Completion>> copies = new ConcurrentHashMap<>();
@@ -62,10 +63,15 @@ final class RunningSystem implements SearchedSystem {
         this.faults = faults;
         this.mayHit = mayHit;
         this.links = links;
+        journeyEffects = new JourneyEffectReader(run.test(), field);
     }
 
     /** Performs an operation. Its outcome includes that of its copy, and is unknown if the application has crashed meanwhile. */
     Completion invoke(ClientProcess client, Invocation invocation) throws Exception {
+        Optional<Completion> effect = journeyEffects.read(client, invocation);
+        if (effect.isPresent()) {
+            return effect.get();
+        }
         if (isIdempotent(invocation.function())) {
             latestWrite = invocation;
         }

@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.fault.internal.call.CallTraffic;
 import dev.faultline.harness.net.internal.call.CallMessage;
 import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.run.internal.callpoints.OnDemandOperations.Request;
 import dev.faultline.harness.run.internal.callpoints.TrialClients.Prepared;
 import java.time.Duration;
@@ -34,9 +35,27 @@ final class TracedOperations {
     private final Set<String> readers = ConcurrentHashMap.newKeySet();
 
     private final Map<String, OperationProfile> profiles = new HashMap<>();
+    private Narrator narrator = new Narrator() {};
     private volatile boolean learnsReaders;
     private volatile boolean sawLateCall;
     private volatile OperationTrace trace;
+
+    /** Labels the client's arrows in a diagram. */
+    interface Narrator {
+        default String sent(Operation operation) {
+            return Excerpts.line((operation.function() + " " + Objects.toString(operation.value(), "")).strip());
+        }
+
+        /** It is called once for each operation, before the search sees its completion. */
+        default String completed(Operation operation, Completion done) {
+            return operation.function() + " = "
+                    + switch (done.outcome()) {
+                        case OK -> "ok";
+                        case FAIL -> "failed";
+                        case INFO -> "unknown";
+                    };
+        }
+    }
 
     /** @param listener gets each message, because a recovery may run during an inspection */
     TracedOperations(
@@ -105,18 +124,16 @@ final class TracedOperations {
     CompletableFuture<Completion> send(Request operation, String role) {
         OperationTrace into = trace;
         traffic.expectValuesIn(String.valueOf(operation.operation().value()));
-        String name = role + operation.operation().function();
-        into.clientSends(Excerpts.line(
-                (name + " " + Objects.toString(operation.operation().value(), "")).strip()));
+        Narrator labels = narrator;
+        into.clientSends(role + labels.sent(operation.operation()));
         return clients.send(operation).thenApply(done -> {
-            into.clientGets(name + " = "
-                    + switch (done.outcome()) {
-                        case OK -> "ok";
-                        case FAIL -> "failed";
-                        case INFO -> "unknown";
-                    });
+            into.clientGets(role + labels.completed(operation.operation(), done));
             return done;
         });
+    }
+
+    void narrateWith(Narrator other) {
+        narrator = other;
     }
 
     void awaitQuiet() {

@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.FailureKind;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.HasSingleOperations;
 import dev.faultline.harness.client.internal.HasSingleOperations.Script;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Operation;
@@ -70,6 +71,13 @@ final class TrialClients {
 
     boolean isRead(String function) {
         return workload.reads().contains(function);
+    }
+
+    /** The only step to try, or 0 for all; empty unless the workload is a journey. */
+    Optional<Integer> journeyStep() {
+        return workload instanceof ReplaysJourney
+                ? Optional.of(Integer.valueOf(options.get(ReplaysJourney.STEP.name())))
+                : Optional.empty();
     }
 
     /** Without them, nothing reads the results between trials. */

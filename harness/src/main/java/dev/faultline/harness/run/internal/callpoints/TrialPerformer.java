@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Performs one trial: it sends the operation, waits until the relay holds the message, and has the fault thread inject the effect. */
 record TrialPerformer(
+        TrialRoutine routine,
         TracedOperations operations,
         TrialClients clients,
         SearchedSystem system,
@@ -40,7 +41,7 @@ record TrialPerformer(
     boolean perform(CallTrial trial, Runnable sprung) {
         trial.outcome = Outcome.NOT_REACHED;
         trial.firstRank = clients.operations.nextRank();
-        Prepared prepared = prepare(trial);
+        Prepared prepared = routine.prepare(trial.operation);
         trial.trace = operations.beginTrace();
         List<CompletableFuture<HeldMessage>> armed =
                 new ArrayList<>(List.of(traffic.arm(trial.traps.get(0).point())));
@@ -90,7 +91,7 @@ record TrialPerformer(
 
     /** Sends the operations of this trial one after another, on new data, and holds no message. */
     void performWithoutTrap(CallTrial trial) {
-        Prepared prepared = prepare(trial);
+        Prepared prepared = routine.prepare(trial.operation);
         operations.beginTrace();
         Completion done = timer.join(operations.send(prepared.request(), ""));
         operations.awaitWork(trial.operation);
@@ -106,12 +107,6 @@ record TrialPerformer(
             timer.await(Duration.ofDays(1), system.sendCopy()::isDone);
         }
         operations.awaitQuiet();
-    }
-
-    private Prepared prepare(CallTrial trial) {
-        return operations
-                .prepare(trial.operation.function())
-                .orElseThrow(() -> new SearchEnded("the workload ran out of operations"));
     }
 
     private List<Request> rivals(CallTrial trial, Prepared prepared, Duration limit) {

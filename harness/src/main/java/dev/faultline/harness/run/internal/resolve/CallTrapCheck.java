@@ -1,5 +1,7 @@
 package dev.faultline.harness.run.internal.resolve;
 
+import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.internal.call.CallEffect;
@@ -77,6 +79,14 @@ final class CallTrapCheck {
                 .sorted()
                 .map(CallEffect::word)
                 .toList();
+    }
+
+    /** Only a search can drive a journey. */
+    static void requireTrapForJourney(TestSettings settings, Workload<?> workload) {
+        if (workload instanceof ReplaysJourney && !CallTrap.areIn(settings.get(Setting.TRAP))) {
+            throw new IllegalArgumentException(OPTION + ": the workload journey needs " + CallTrap.EVERY_WRITE + ", "
+                    + CallTrap.EVERY_CALL + " or a trap at a named call, and takes no other faults");
+        }
     }
 
     static void requireRival(TestSettings settings, int clients) {

@@ -79,6 +79,7 @@ public record SettingsResolver(
      * @throws IllegalArgumentException with one line that names the option and what is allowed
      */
     public Test resolve(Seed seed, TestArguments arguments, Function<List<String>, LaunchRecord> launchOf) {
+        CallTrapCheck.requireTrapForJourney(settings, workload);
         if (!workload.canBeTriedOn(system)) {
             throw new SettingException("--workload", workload.name() + " does not run on " + system.name());
         }

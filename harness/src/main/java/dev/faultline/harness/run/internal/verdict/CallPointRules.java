@@ -80,11 +80,14 @@ final class CallPointRules {
         long passed = 0;
         long leftOut = 0;
         long rare = 0;
+        long ofJourney = 0;
         for (Trial trial : search.trials()) {
             if (trial.outcome() == Outcome.PASSED) {
                 passed++;
             } else if (trial.outcome() == Outcome.LEFT_OUT) {
                 leftOut++;
+            } else if (trial.outcome() == Outcome.UNJUDGED || trial.outcome() == Outcome.ENDS_WRONG) {
+                ofJourney++;
             } else if (trial.required()) {
                 results.add(untried("'" + trial.trap() + "' was not tried, although every healthy " + trial.function()
                         + " made that call"));
@@ -92,11 +95,12 @@ final class CallPointRules {
                 rare++;
             }
         }
-        results.add(
-                passed == 0
-                        ? untried("no trap at a call sprang")
-                        : new RuleResult.Evidence(
-                                "the data was right after " + NameListFormat.count(passed, "trial") + " at calls"));
+        if (passed > 0) {
+            results.add(new RuleResult.Evidence(
+                    "the data was right after " + NameListFormat.count(passed, "trial") + " at calls"));
+        } else if (ofJourney == 0) {
+            results.add(untried("no trap at a call sprang"));
+        }
         if (leftOut > 0) {
             results.add(new RuleResult.NotChecked(
                     "kills at calls",

@@ -43,6 +43,7 @@ enum Claim {
         return List.of(
                 Rule.required(CallPointRules.unlessOnlyLate(DataRules::workloadIsValid)),
                 CallPointRules.unlessOnlyLate(DeclaredSetRules::effectsMatch),
+                JourneyRules::check,
                 CallPointRules::check,
                 RelayCoverageRule::check,
                 DeclaredSetRules::duplicates,

@@ -1,6 +1,7 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.checkers.internal.OptionValueParser;
+import dev.faultline.checkers.internal.journey.JourneyChecker;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ConsistencyOption;
@@ -225,10 +226,14 @@ public final class TestOptions {
             return List.of();
         }
         // Only a set has effects, so it comes first.
-        return classPath.workloads().keySet().stream()
+        List<String> declared = classPath.workloads().keySet().stream()
                 .filter(name -> !name.equals("probe")
                         && !clients.declaredOperations(name).isEmpty())
                 .sorted(Comparator.comparing(name -> !name.equals("set")))
+                .toList();
+        // A journey takes long, and has a test of its own.
+        return declared.stream()
+                .filter(name -> declared.size() == 1 || !name.equals(JourneyChecker.NAME))
                 .toList();
     }
 

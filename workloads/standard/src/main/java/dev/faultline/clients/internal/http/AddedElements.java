@@ -2,6 +2,7 @@ package dev.faultline.clients.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.clients.internal.ServerIds;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.operation.Completion.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;

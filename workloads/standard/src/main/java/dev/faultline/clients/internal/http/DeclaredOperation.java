@@ -1,5 +1,6 @@
 package dev.faultline.clients.internal.http;
 
+import dev.faultline.clients.internal.web.UnusableReply;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -221,6 +222,11 @@ record DeclaredOperation(
     }
 
     PreparedRequest request(Map<String, ?> values) {
+        return below(prefix, template, values);
+    }
+
+    /** The filled request, whose path follows that of the client's URL unless it is a link. */
+    static PreparedRequest below(String prefix, RequestTemplate template, Map<String, ?> values) {
         PreparedRequest request = template.fill(values);
         if (values.get(PagedReader.LINK) instanceof String link) {
             return request.to(link);

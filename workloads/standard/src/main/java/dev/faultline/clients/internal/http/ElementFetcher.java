@@ -5,6 +5,8 @@ import dev.faultline.checkers.history.OperationFailure;
 import dev.faultline.clients.internal.ServerIds;
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.clients.internal.http.RetryingSender.Sent;
+import dev.faultline.clients.internal.web.MissingPage;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.operation.Invocation;
 import java.util.ArrayList;

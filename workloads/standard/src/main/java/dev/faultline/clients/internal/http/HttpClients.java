@@ -1,5 +1,6 @@
 package dev.faultline.clients.internal.http;
 
+import dev.faultline.checkers.internal.journey.JourneyChecker;
 import dev.faultline.clients.Login;
 import dev.faultline.clients.internal.ServerIds;
 import dev.faultline.clients.internal.http.DeclaredOperation.Shared;
@@ -7,6 +8,7 @@ import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.internal.DeclaresWrites;
 import dev.faultline.harness.client.internal.EffectList;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.client.internal.timeout.OperationTimeout;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.option.Option;
@@ -66,6 +68,7 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
     private final Login login;
     private final Shared shared;
     private final SetDeclaration set;
+    private final Optional<JourneyDeclaration> journey;
 
     /**
      * What the processes of one run share.
@@ -77,14 +80,16 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
             Map<String, LoginSession> sessions,
             SetupRequests setup,
             Map<Long, ElementFetcher.Add> fetchable,
-            Set<Long> fetched) {
+            Set<Long> fetched,
+            JourneyProcess.Replays replays) {
         Run(SetupRequests setup, Optional<ServerIds> ids) {
             this(
                     new AddedElements(ids),
                     new ConcurrentHashMap<>(),
                     setup,
                     new ConcurrentHashMap<>(),
-                    ConcurrentHashMap.newKeySet());
+                    ConcurrentHashMap.newKeySet(),
+                    new JourneyProcess.Replays());
         }
     }
 
@@ -104,6 +109,7 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
         List<String> keys = new ArrayList<>(List.of(
                 "url", "headers", "ok", "failed", "cookies", OperationSignature.LOGIN, OperationSignature.SETUP));
         keys.addAll(workloads);
+        keys.add(JourneyChecker.NAME);
         all.allow(keys);
         String scheme = login.tls().isPresent() ? "https://" : "http://";
         DeclarationNode url = all.get("url").orElse(new DeclarationNode("url", "url", scheme + "{host}:{port}"));
@@ -132,8 +138,10 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
         for (String workload : workloads) {
             all.get(workload).ifPresent(section -> sections.put(workload, endpoints(section, shared)));
         }
-        if (sections.isEmpty()) {
-            throw all.wrong("declares no operation; add at least one of " + String.join(", ", workloads));
+        journey = all.get(JourneyChecker.NAME)
+                .map(section -> JourneyDeclaration.of(section, prefix, login, new JourneyEffects(this::set)));
+        if (sections.isEmpty() && journey.isEmpty()) {
+            throw all.wrong("declares no operation; add at least one of " + String.join(", ", workloads) + ", journey");
         }
         all.get(OperationSignature.LOGIN).ifPresent(this::requireUsed);
         set = new SetDeclaration(this, shared, endpoints("set"));
@@ -264,6 +272,9 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
 
     @Override
     public boolean knows(String workload) {
+        if (workload.equals(JourneyChecker.NAME)) {
+            return journey.isPresent();
+        }
         // The workload set-full reads all the time, which only a list allows.
         return workload.equals("set-full")
                 ? knows(workload, "read")
@@ -277,6 +288,9 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
 
     @Override
     public Set<String> declaredOperations(String workload) {
+        if (workload.equals(JourneyChecker.NAME)) {
+            return journey.isPresent() ? Set.of("read", "write") : Set.of();
+        }
         return Set.copyOf(sections.getOrDefault(workload, Map.of()).keySet());
     }
 
@@ -294,6 +308,11 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
     }
 
     @Override
+    public List<EffectList> journeyEffects() {
+        return journey.map(JourneyDeclaration::effects).orElse(List.of());
+    }
+
+    @Override
     public boolean usesServerIds(String workload) {
         return OperationSignature.sectionOf(workload).equals("set") && set.isById();
     }
@@ -304,6 +323,10 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
 
     @Override
     public void requireSupported(String workload, Options options) {
+        if (workload.equals(JourneyChecker.NAME)) {
+            journey.ifPresent(
+                    declared -> declared.requireWrite(options.all().getOrDefault(ReplaysJourney.STEP.name(), "0")));
+        }
         if (resends(options)
                 && endpoints(workload).values().stream()
                         .noneMatch(endpoint -> endpoint.signature().changesData() && endpoint.hasIdempotencyKey())) {
@@ -323,6 +346,9 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
     @Override
     public Optional<String> checkBeforeLoad(String workload, Node node, Options options, Duration timeout)
             throws InterruptedException {
+        if (workload.equals(JourneyChecker.NAME)) {
+            return Optional.empty();
+        }
         try (OperationExecutor process = process(workload, node, options, timeout, Path.of(""))) {
             return new PreflightRead(workload, process).run();
         }
@@ -330,7 +356,13 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
 
     @Override
     public ClientProcess client(String workload, Node node, Options options, Duration timeout, Path log) {
-        return process(workload, node, options, timeout, log);
+        if (!workload.equals(JourneyChecker.NAME)) {
+            return process(workload, node, options, timeout, log);
+        }
+        Clock clock = Clock.system();
+        ServerAddress address = ServerAddress.of(URI.create(server.apply(node)), node, login, Optional.empty());
+        return new JourneyProcess(
+                journey.orElseThrow(), run(options).replays(), new Connection(address, clock), login, clock, timeout);
     }
 
     OperationExecutor process(String workload, Node node, Options options, Duration timeout, Path log) {
@@ -379,11 +411,7 @@ public final class HttpClients implements TakesOperations, DeclaresWrites {
         Run run = run(options);
         RetryingSender sender = sender(run, node, false);
         if (address.isPresent()) {
-            URI url = URI.create("http://" + address.get().getHostString() + ":"
-                    + address.get().getPort());
-            Connection other = new Connection(
-                    new ServerAddress(url, Optional.empty(), Map.of("Host", "localhost:" + url.getPort())),
-                    sender.clock());
+            Connection other = new Connection(ServerAddress.plain(address.get()), sender.clock());
             sender = new RetryingSender(
                     other, sender.clock(), Optional.empty(), run.setup().soFar(), new CookieJar(false), false);
         }

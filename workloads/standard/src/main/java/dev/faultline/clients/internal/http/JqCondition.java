@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.faultline.clients.internal.http.ConditionClause.Result;
+import dev.faultline.clients.internal.web.UnusableReply;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

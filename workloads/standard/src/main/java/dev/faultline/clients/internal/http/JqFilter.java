@@ -1,6 +1,7 @@
 package dev.faultline.clients.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.internal.DaemonThreads;
 import dev.faultline.harness.internal.Durations;
 import dev.faultline.harness.internal.TimeoutScaling;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.clients.Login;
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.clients.internal.http.RetryingSender.Sent;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.secret.Secret;

@@ -7,6 +7,8 @@ import dev.faultline.clients.internal.ReportsConnectFailure;
 import dev.faultline.clients.internal.ServerIds;
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.clients.internal.http.RetryingSender.Sent;
+import dev.faultline.clients.internal.web.MissingPage;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.client.ClientProcess;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.internal.ReadsList;

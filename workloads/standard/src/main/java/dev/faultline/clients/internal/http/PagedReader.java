@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.faultline.clients.internal.ServerIds;
+import dev.faultline.clients.internal.web.MissingPage;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.run.internal.verdict.analysis.CappedList;
 import java.net.URI;
 import java.util.ArrayList;

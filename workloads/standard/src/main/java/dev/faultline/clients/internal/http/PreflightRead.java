@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.checkers.history.FailureKind;
 import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;

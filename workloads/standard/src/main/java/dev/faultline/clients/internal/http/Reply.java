@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.faultline.checkers.history.OperationFailure;
+import dev.faultline.clients.internal.web.BodyDecompressor;
 import dev.faultline.clients.internal.web.HtmlElement;
 import dev.faultline.clients.internal.web.HtmlParser;
 import dev.faultline.harness.secret.Secrets;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.faultline.clients.internal.web.HtmlSelector;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.internal.OptionalLibrary;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.faultline.clients.internal.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.faultline.clients.internal.ServerIds;
+import dev.faultline.clients.internal.web.UnusableReply;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

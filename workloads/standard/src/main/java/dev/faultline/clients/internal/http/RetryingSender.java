@@ -3,6 +3,8 @@ package dev.faultline.clients.internal.http;
 import dev.faultline.checkers.history.FailureKind;
 import dev.faultline.checkers.history.OperationFailure;
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
+import dev.faultline.clients.internal.web.MissingPage;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.secret.Secrets;

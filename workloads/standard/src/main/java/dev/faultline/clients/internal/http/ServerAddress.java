@@ -3,6 +3,7 @@ package dev.faultline.clients.internal.http;
 import dev.faultline.clients.Login;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Topology;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,6 +36,12 @@ record ServerAddress(URI url, Optional<SSLSocketFactory> sockets, Map<String, St
                         .orElse(authority));
         authorization.ifPresent(value -> headers.put("Authorization", value));
         return new ServerAddress(url, login.tls().map(tls -> tls.sockets(node)), headers);
+    }
+
+    /** Another service, which gets plain HTTP and none of the client's credentials. */
+    static ServerAddress plain(InetSocketAddress address) {
+        URI url = URI.create("http://" + address.getHostString() + ":" + address.getPort());
+        return new ServerAddress(url, Optional.empty(), Map.of("Host", "localhost:" + url.getPort()));
     }
 
     /** Servers choose and check sites by {@code Host}, and are set up for the requests that users send to a published port. */

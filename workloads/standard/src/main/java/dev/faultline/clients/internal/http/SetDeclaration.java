@@ -7,6 +7,7 @@ import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.internal.EffectList;
 import dev.faultline.harness.client.internal.UnreadReplyException;
 import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -153,17 +155,22 @@ public final class SetDeclaration {
         if (effect.value() instanceof List) {
             throw effect.wrong("must be one request or command, not a list");
         }
+        boolean once = isOnce(effect);
+        EffectList.Reader reader = effect.get("run").isPresent() ? command(effect) : request(effect);
+        boolean atomic = effect.flag("atomic", false);
+        return new DeclarationNode(effect.name(), effect.path(), effect.name())
+                .parse(name -> new EffectList(name, once, atomic, reader));
+    }
+
+    static boolean isOnce(DeclarationNode effect) {
         String times = effect.get("times").map(DeclarationNode::text).orElse("once");
         if (!List.of("once", "at-least-once").contains(times)) {
             throw effect.need("times").wrong("must be once or at-least-once, not " + times);
         }
-        EffectList.Reader reader = effect.get("run").isPresent() ? command(effect) : request(effect);
-        boolean atomic = effect.flag("atomic", false);
-        return new DeclarationNode(effect.name(), effect.path(), effect.name())
-                .parse(name -> new EffectList(name, times.equals("once"), atomic, reader));
+        return times.equals("once");
     }
 
-    private Sources sources() throws IOException {
+    Sources sources() throws IOException {
         return sources.orElseThrow(
                 () -> new IOException("in and run need a Compose file; in Java, use Chaos.effectOnce"));
     }
@@ -201,21 +208,8 @@ public final class SetDeclaration {
         effect.allow(List.of("run", "in", "result", "element", "times", "atomic"));
         ResultExtractor results = ResultExtractor.of(effect, written);
         return (cluster, entry, options, timeout) -> {
-            Shell.Result result =
-                    sources().command(effect.name()).stoppingAtFailure().run(cluster, entry, timeout);
-            String output = result.out().lines().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
-            // A pipeline exits with code 0 after an error, which must not pass for an empty list.
-            if (!result.ok() || (output.isEmpty() && !result.err().isBlank())) {
-                throw new IOException("the command " + result.summary(timeout));
-            }
-            if (result.out().getBytes(StandardCharsets.UTF_8).length >= OUTPUT_BYTES_MAX) {
-                throw new IOException("the command printed 1 MiB or more; let it print only the values");
-            }
-            BasicHttpResponse head = new BasicHttpResponse(200);
-            head.addHeader("Content-Type", "text/plain");
-            Reply reply = new Reply(
-                    new PreparedRequest("", "", Map.of(), null), head, output.getBytes(StandardCharsets.UTF_8), true);
-            List<JsonNode> rows = output.isEmpty() ? List.of() : results.rows(reply);
+            Reply reply = outputOf(effect.name(), cluster, entry, timeout);
+            List<JsonNode> rows = reply.hasBody() ? results.rows(reply) : List.of();
             AddedElements added = clients.added(options);
             List<Long> values = added.effects(added.keysIn(results, rows, reply));
             if (values.isEmpty()) {
@@ -223,6 +217,24 @@ public final class SetDeclaration {
             }
             return values;
         };
+    }
+
+    /** The output of an effect's command, as a reply of plain text. */
+    Reply outputOf(String effect, Cluster cluster, List<Node> entry, Duration timeout)
+            throws IOException, InterruptedException {
+        Shell.Result result = sources().command(effect).stoppingAtFailure().run(cluster, entry, timeout);
+        String output = result.out().lines().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
+        // A pipeline exits with code 0 after an error, which must not pass for an empty list.
+        if (!result.ok() || (output.isEmpty() && !result.err().isBlank())) {
+            throw new IOException("the command " + result.summary(timeout));
+        }
+        if (result.out().getBytes(StandardCharsets.UTF_8).length >= OUTPUT_BYTES_MAX) {
+            throw new IOException("the command printed 1 MiB or more; let it print only the values");
+        }
+        BasicHttpResponse head = new BasicHttpResponse(200);
+        head.addHeader("Content-Type", "text/plain");
+        return new Reply(
+                new PreparedRequest("", "", Map.of(), null), head, output.getBytes(StandardCharsets.UTF_8), true);
     }
 
     /** A list without any of the written values may spell them in its own way, which would look like a total loss. */

@@ -2,6 +2,7 @@ package dev.faultline.clients.internal.http;
 
 import dev.faultline.clients.Login;
 import dev.faultline.clients.internal.http.RetryingSender.Sent;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.secret.Secret;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import dev.faultline.checkers.history.FailureKind;
 import dev.faultline.checkers.history.OperationFailure;
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.clients.internal.http.RetryingSender.Sent;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;

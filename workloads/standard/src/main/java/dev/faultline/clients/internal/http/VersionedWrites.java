@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.faultline.checkers.history.FailureKind;
 import dev.faultline.clients.internal.http.ReplyClassifier.Meaning;
 import dev.faultline.clients.internal.http.RetryingSender.Sent;
+import dev.faultline.clients.internal.web.MissingPage;
+import dev.faultline.clients.internal.web.UnusableReply;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads the elements of a web page in linear time, and accepts any text. It follows the HTML standard for comments,
@@ -48,6 +49,7 @@ public final class HtmlParser {
     private final String html;
     private final StringBuilder text = new StringBuilder();
     private final List<HtmlElement> elements = new ArrayList<>();
+    private final List<String> texts = new ArrayList<>();
     private final Deque<HtmlElement> open = new ArrayDeque<>();
     private int at;
 
@@ -58,6 +60,13 @@ public final class HtmlParser {
     /** All elements, in the order of their start tags. */
     public static List<HtmlElement> parse(String html) {
         return new HtmlParser(html).read();
+    }
+
+    /** The texts between the tags, which a reader of the page sees. */
+    public static Stream<String> textsOf(String html) {
+        HtmlParser parser = new HtmlParser(html);
+        parser.read();
+        return parser.texts.stream();
     }
 
     private List<HtmlElement> read() {
@@ -135,7 +144,9 @@ public final class HtmlParser {
     }
 
     private void takeText(int end) {
-        text.append(decoded(html.substring(at, end)));
+        String part = decoded(html.substring(at, end));
+        texts.add(part);
+        text.append(part);
         at = end;
     }
 

@@ -1,4 +1,4 @@
-/** What a browser does with a reply: it reads HTML, and keeps cookies. */
+/** What the HTTP client needs to read replies: web pages, cookies, compressed bodies, and the ways in which that fails. It is not API. */
 @NullMarked
 package dev.faultline.clients.internal.web;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.clients.internal.http.ConditionClause.Result;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
 import java.io.IOException;

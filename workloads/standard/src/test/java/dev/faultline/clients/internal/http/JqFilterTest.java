@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
+import dev.faultline.clients.internal.web.UnusableReply;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;

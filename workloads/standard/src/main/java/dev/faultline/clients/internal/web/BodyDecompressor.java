@@ -1,4 +1,4 @@
-package dev.faultline.clients.internal.http;
+package dev.faultline.clients.internal.web;
 
 import dev.faultline.harness.client.internal.ReplyMemory;
 import java.io.ByteArrayInputStream;
@@ -10,7 +10,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 
 /** Decompresses the bodies of replies. Requests ask for no compression, but some servers use it anyway. */
-final class BodyDecompressor {
+public final class BodyDecompressor {
     private BodyDecompressor() {}
 
     /**
@@ -18,7 +18,7 @@ final class BodyDecompressor {
      *
      * @throws EOFException if the body is incomplete and ended with the connection, as when a server is killed
      */
-    static Optional<byte[]> decode(String coding, byte[] body, boolean delimited) throws EOFException {
+    public static Optional<byte[]> decode(String coding, byte[] body, boolean delimited) throws EOFException {
         boolean gzip = coding.matches("(?i)(x-)?gzip");
         if (!gzip && !coding.equalsIgnoreCase("deflate")) {
             return Optional.empty();

@@ -1,0 +1,58 @@
+package dev.faultline.checkers.internal.journey;
+
+import dev.faultline.checkers.internal.journey.ExpectedReply.Difference;
+import dev.faultline.checkers.internal.journey.JourneyOutline.Step;
+import java.util.List;
+
+/**
+ * The alarms of one symptom.
+ *
+ * @param example the trial that tells the story
+ * @param proved whether it recurred with that trial's trap, outlasted the recovery time, and was not shown by a new healthy replay
+ */
+public record JourneyFinding(
+        JourneyOutline outline, TrialAssessment example, List<TrialAssessment> alarms, boolean proved) {
+    private static final int VALUE_MAX = 80;
+
+    public Step subject() {
+        return outline.at(example.trial().subject());
+    }
+
+    public String trap() {
+        return example.trial().trap();
+    }
+
+    /** The different traps that have raised it. */
+    public List<String> traps() {
+        return alarms.stream().map(alarm -> alarm.trial().trap()).distinct().toList();
+    }
+
+    /** What {@code known} can list, after the checker's name. */
+    public String symptom() {
+        return subject().name() + " breaks " + example.differences().get(0).field() + " of "
+                + outline.at(example.position()).name();
+    }
+
+    /** As in "after 'kill after app/db COMMIT' in step 2 (POST /a), step 3 (GET /a) got 404 instead of 200". */
+    public String sentence() {
+        String wrong = example.position() == subject().number()
+                ? "the repeated request"
+                : outline.at(example.position()).title();
+        return "after '" + trap() + "' in " + subject().title() + ", " + wrong + " "
+                + clause(example.differences().get(0));
+    }
+
+    /** What a reply has in place of the expected value, as the predicate of a sentence. */
+    static String clause(Difference difference) {
+        String values = cut(difference.actual()) + " instead of " + cut(difference.expected());
+        return switch (difference.field()) {
+            case JourneyReply.STATUS -> "got " + values;
+            case JourneyReply.LOCATION -> "was redirected to " + values;
+            default -> "had " + difference.field() + " = " + values;
+        };
+    }
+
+    private static String cut(String value) {
+        return value.length() <= VALUE_MAX ? value : value.substring(0, VALUE_MAX) + "...";
+    }
+}

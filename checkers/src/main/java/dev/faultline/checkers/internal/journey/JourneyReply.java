@@ -1,0 +1,115 @@
+package dev.faultline.checkers.internal.journey;
+
+import dev.faultline.checkers.history.EventType;
+import dev.faultline.checkers.history.FailureKind;
+import dev.faultline.checkers.history.OperationFailure;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a step got.
+ *
+ * @param status 0 without a reply
+ * @param location the path of a redirect, without its numbers
+ * @param fields the parts of the body, in a form that is the same in each replay that ends the same
+ * @param shared whether the body shows the data of other replays too, which the fields leave out
+ * @param problem an error, or a value that could not be captured; otherwise empty
+ */
+public record JourneyReply(
+        Delivery delivery, int status, String location, Map<String, String> fields, boolean shared, String problem) {
+    public static final String STATUS = "status";
+    public static final String LOCATION = "location";
+
+    /** Begins the name of a field that counts one of the journey's own names in a text. */
+    public static final String MENTIONS = "mentions of ";
+
+    /** How far a request got. */
+    public enum Delivery {
+        ANSWERED,
+        /** There was no reply, or a server error, so the request may have been executed. */
+        UNKNOWN,
+        NOT_CONNECTED,
+        /** It needs a value that no reply has given. */
+        UNSENDABLE
+    }
+
+    public static JourneyReply answered(
+            int status, String location, Map<String, String> fields, boolean shared, String problem) {
+        return new JourneyReply(Delivery.ANSWERED, status, location, fields, shared, problem);
+    }
+
+    /** The reply that an operation's completion stands for. */
+    public static JourneyReply of(
+            EventType type, @Nullable Object value, @Nullable Object error, @Nullable OperationFailure failure) {
+        if (type == EventType.OK) {
+            StoredFields stored = StoredFields.of(value);
+            return answered(
+                    stored.number(STATUS),
+                    stored.text(LOCATION),
+                    stored.texts("fields"),
+                    stored.flag("shared"),
+                    stored.text("problem"));
+        }
+        boolean notConnected = failure != null && failure.kind() == FailureKind.NOT_SENT;
+        return new JourneyReply(
+                type == EventType.INFO ? Delivery.UNKNOWN : notConnected ? Delivery.NOT_CONNECTED : Delivery.UNSENDABLE,
+                failure != null && OperationFailure.isStatus(failure.status()) ? failure.status() : 0,
+                "",
+                Map.of(),
+                false,
+                Objects.toString(error, ""));
+    }
+
+    public Object toData() {
+        return new StoredFields()
+                .with(STATUS, status)
+                .with(LOCATION, location)
+                .with("shared", shared)
+                .with("problem", problem)
+                .with("fields", new TreeMap<>(fields))
+                .data();
+    }
+
+    public boolean isAnswered() {
+        return delivery == Delivery.ANSWERED;
+    }
+
+    public boolean isUnsendable() {
+        return delivery == Delivery.UNSENDABLE;
+    }
+
+    /** Whether the application was not reached, which a proxy says with 502 or 503. */
+    public boolean isUnavailable() {
+        return delivery == Delivery.NOT_CONNECTED || status == 502 || status == 503;
+    }
+
+    /** The status, and the target of a redirect. */
+    public String signature() {
+        return status == 0 ? "no reply" : status + (location.isEmpty() ? "" : " to " + location);
+    }
+
+    /**
+     * Whether this reply says what the healthy one says about its request.
+     *
+     * @param healthy its signature; empty if it is not known
+     */
+    public boolean acknowledges(String healthy) {
+        return isAnswered()
+                && (healthy.isEmpty()
+                        ? status < 400
+                        : healthy.equals(signature()) || (healthy.startsWith("2") && status / 100 == 2));
+    }
+
+    /** The fields, with the status and the location. */
+    Map<String, String> compared() {
+        Map<String, String> all = new HashMap<>(fields);
+        all.put(STATUS, status == 0 ? "no reply" : Integer.toString(status));
+        if (!location.isEmpty()) {
+            all.put(LOCATION, location);
+        }
+        return all;
+    }
+}

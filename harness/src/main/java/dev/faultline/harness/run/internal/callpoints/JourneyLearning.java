@@ -1,0 +1,188 @@
+package dev.faultline.harness.run.internal.callpoints;
+
+import dev.faultline.checkers.internal.journey.JourneyOutline;
+import dev.faultline.checkers.internal.journey.JourneyOutline.Kind;
+import dev.faultline.checkers.internal.journey.JourneyOutline.Step;
+import dev.faultline.checkers.internal.journey.JourneyReply;
+import dev.faultline.checkers.internal.journey.JourneyRequest.Role;
+import dev.faultline.harness.fault.internal.call.CallPoint;
+import dev.faultline.harness.net.internal.call.CallMessage;
+import dev.faultline.harness.run.internal.journey.JourneyClient;
+import dev.faultline.harness.run.internal.journey.JourneyWalk;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Replays a journey without faults, to see the calls of its steps and the replies that are right. */
+final class JourneyLearning {
+    private static final int OBSERVATIONS = 3;
+
+    /** How long the first observation waits after each write. */
+    private static final Duration SLOW_PAUSE = Duration.ofSeconds(1);
+
+    /** An update that this share of all steps makes is bookkeeping, such as the note of a token's last use. */
+    private static final double COMMON_SHARE = 0.75;
+
+    private final JourneyTransport transport;
+    private final JourneyClient client;
+    private final JourneyOutline outline;
+    private final TracedOperations operations;
+    private final SearchTimer timer;
+
+    /** How long after its reply each write has made its last call, if it made any then. */
+    private final Map<Integer, Duration> lateWork = new HashMap<>();
+
+    JourneyLearning(JourneyTransport transport, TracedOperations operations, SearchTimer timer) {
+        this.transport = transport;
+        this.operations = operations;
+        this.timer = timer;
+        client = transport.client;
+        outline = client.log().outline();
+    }
+
+    /** The first replay may meet an empty system, so its replies are not compared. */
+    void warmUp() {
+        JourneyWalk walk = client.begin(Role.REHEARSAL, 0);
+        walk.remaining().forEach(position -> requireAnswer(position, walk.take(position)));
+    }
+
+    private void requireAnswer(int position, JourneyReply reply) {
+        Step step = outline.at(position);
+        boolean lacksValue = reply.isAnswered() && !reply.problem().isEmpty();
+        if (reply.status() == 0 || lacksValue) {
+            throw new SearchEnded("the journey fails without any fault at " + step.title() + ": " + reply.problem());
+        }
+    }
+
+    /** The profile of each step, by its number. */
+    Map<Integer, OperationProfile> observe() {
+        Map<Integer, List<CallDiscovery.Observation>> seen = new TreeMap<>();
+        for (int i = 0; i < OBSERVATIONS; i++) {
+            JourneyWalk walk = client.begin(Role.HEALTHY, 0);
+            for (int position : walk.remaining()) {
+                if (outline.isClosing(position) || outline.at(position).kind() == Kind.LOGIN) {
+                    requireAnswer(position, walk.take(position));
+                } else {
+                    seen.computeIfAbsent(position, any -> new ArrayList<>()).add(observe(walk, position, i == 0));
+                }
+            }
+        }
+        Map<Integer, OperationProfile> profiles = new TreeMap<>();
+        seen.forEach((step, all) ->
+                profiles.put(step, CallDiscovery.profile(outline.at(step).name(), all, 1, workTime(step))));
+        lateWork.keySet().forEach(step -> transport.expectLateWork(step, Objects.requireNonNull(profiles.get(step))));
+        return profiles;
+    }
+
+    private Duration workTime(int step) {
+        return Collections.max(List.of(
+                CallDiscovery.WORK_TIME_MIN,
+                lateWork.getOrDefault(step, Duration.ZERO).multipliedBy(3).dividedBy(2)));
+    }
+
+    /** A slow replay also sends each read twice, because a page may show a message only once. */
+    private CallDiscovery.Observation observe(JourneyWalk walk, int position, boolean slowly) {
+        operations.awaitQuiet();
+        OperationTrace trace = operations.beginTrace();
+        long began = timer.now();
+        transport.inThisTrace(() -> requireAnswer(position, walk.take(position)));
+        Duration latency = timer.since(began);
+        boolean isRead = outline.at(position).isRead();
+        if (slowly && !isRead) {
+            watchLateWork(position, trace);
+        } else if (lateWork.containsKey(position)) {
+            timer.pause(workTime(position));
+        }
+        operations.awaitQuiet();
+        operations.beginTrace();
+        if (trace.isFull()) {
+            throw new SearchEnded(
+                    outline.at(position).title() + " caused more than " + OperationTrace.MESSAGES_MAX + " messages");
+        }
+        if (slowly && isRead) {
+            walk.take(position);
+        }
+        return new CallDiscovery.Observation(trace, latency);
+    }
+
+    private void watchLateWork(int step, OperationTrace trace) {
+        long answered = timer.now();
+        AtomicInteger messages = new AtomicInteger(trace.steps().size());
+        timer.await(SLOW_PAUSE, () -> {
+            int now = trace.steps().size();
+            if (messages.getAndSet(now) < now) {
+                lateWork.put(step, timer.since(answered));
+            }
+            return false;
+        });
+    }
+
+    /**
+     * The profiles of these writes, in which only the first has the updates that nearly every step makes.
+     *
+     * @param all those of all steps
+     */
+    List<OperationProfile> withoutBookkeeping(
+            List<Step> writes, Map<Integer, OperationProfile> all, Consumer<String> notes) {
+        Set<CallPoint> common = all.entrySet().stream()
+                .filter(step -> outline.at(step.getKey()).isRead())
+                .flatMap(read -> read.getValue().required().stream())
+                .filter(point -> point.call().startsWith("UPDATE ") && point.occurrence() == 1)
+                .filter(point -> all.values().stream()
+                                .filter(step -> step.required().contains(point))
+                                .count()
+                        >= COMMON_SHARE * all.size())
+                .collect(Collectors.toSet());
+        Set<CallPoint> tried = new HashSet<>();
+        Set<String> leftOut = new TreeSet<>();
+        List<OperationProfile> profiles = new ArrayList<>();
+        for (Step write : writes) {
+            OperationProfile whole = Objects.requireNonNull(all.get(write.number()));
+            Map<CallPoint, CallMessage> points = new LinkedHashMap<>(whole.points());
+            for (CallPoint point : common) {
+                if (points.containsKey(point) && !points.containsKey(point.withOccurrence(2)) && !tried.add(point)) {
+                    points.remove(point);
+                    leftOut.add(point.call());
+                }
+            }
+            profiles.add(whole.withPoints(points));
+        }
+        if (!leftOut.isEmpty()) {
+            notes.accept(
+                    "reads make the call " + String.join(" and ", leftOut) + " too, so it was tried in one step only");
+        }
+        return profiles;
+    }
+
+    /** Learns how the journey ends with each of these writes twice, and without it. What these replays leave behind shows which fields all replays share. */
+    void learnVariants(List<Step> writes) {
+        JourneyWalk rehearsal = client.begin(Role.REHEARSAL, 0);
+        for (Step write : writes) {
+            rehearsal.advanceTo(write.number() + 1);
+            rehearsal.lookUpValuesOf(write.number());
+        }
+        for (Step write : writes) {
+            client.replayWithCopies(write.number());
+            client.replayWithout(write.number());
+        }
+    }
+
+    /** Returns how long that takes. */
+    Duration replayHealthy() {
+        long began = timer.now();
+        client.begin(Role.HEALTHY, 0).finish();
+        return timer.since(began);
+    }
+}

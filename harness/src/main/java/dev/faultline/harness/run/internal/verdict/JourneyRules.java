@@ -1,0 +1,83 @@
+package dev.faultline.harness.run.internal.verdict;
+
+import dev.faultline.checkers.internal.journey.JourneyAnalysis;
+import dev.faultline.checkers.internal.journey.JourneyFinding;
+import dev.faultline.checkers.internal.journey.JourneyOutline.Step;
+import dev.faultline.checkers.internal.journey.TrialAssessment.State;
+import dev.faultline.harness.client.internal.ReplaysJourney;
+import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
+import dev.faultline.harness.store.Clause.Role;
+import dev.faultline.harness.store.internal.LaunchRecord;
+import dev.faultline.harness.store.internal.RegressionTestPrinter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the verdict says about a journey, beyond the word of its checker: each finding with its test, and what was not seen. */
+final class JourneyRules {
+    private JourneyRules() {}
+
+    static List<RuleResult> check(StoredRun run) {
+        if (!(run.workload() instanceof ReplaysJourney)) {
+            return List.of();
+        }
+        LaunchRecord launch = LaunchRecord.read(run.folder(), run.test());
+        return JourneyAnalysis.of(run.window().history())
+                .map(analysis -> Stream.of(findings(analysis, launch), warnings(analysis), coverage(analysis))
+                        .flatMap(List::stream)
+                        .toList())
+                .orElse(List.of());
+    }
+
+    private static List<RuleResult> findings(JourneyAnalysis analysis, LaunchRecord launch) {
+        List<RuleResult> results = new ArrayList<>();
+        List<JourneyFinding> findings = analysis.findings();
+        for (JourneyFinding finding : findings) {
+            String topic = TerminalSanitizer.line(finding.symptom());
+            if (findings.size() > 1) {
+                results.add(new RuleResult.Remark(topic, TerminalSanitizer.line(finding.sentence()), true));
+            }
+            String test = RegressionTestPrinter.printForStep(
+                    finding.trap(), finding.subject().number(), launch);
+            results.add(new RuleResult.Remark(
+                    Role.SETTING.clause("test of " + topic, "this test repeats it: " + test), false));
+        }
+        return results;
+    }
+
+    private static List<RuleResult> warnings(JourneyAnalysis analysis) {
+        return analysis.doubleSuccesses().stream()
+                .<RuleResult>map(race -> new RuleResult.Remark(
+                        "both copies of step " + race.trial().subject(),
+                        TerminalSanitizer.line("WARNING: " + analysis.warningOf(race))))
+                .toList();
+    }
+
+    private static List<RuleResult> coverage(JourneyAnalysis analysis) {
+        List<RuleResult> results = new ArrayList<>();
+        results.add(new RuleResult.Excuse(
+                "compared fields",
+                "in " + NameListFormat.count(analysis.trials(State.RIGHT).size(), "trial")
+                        + " the replies matched in up to "
+                        + NameListFormat.count(analysis.oracle().stableFields(), "field")));
+        for (Step write : analysis.unobserved()) {
+            if (write.markedUnobserved()) {
+                results.add(new RuleResult.NotChecked(
+                        "result of " + write.name(),
+                        TerminalSanitizer.line("the result of " + write.title() + ", which no read shows")));
+            }
+        }
+        analysis.trials(State.UNJUDGED).stream()
+                .collect(Collectors.groupingBy(
+                        trial -> analysis.outline().at(trial.trial().subject()).name() + ", because " + trial.reason(),
+                        LinkedHashMap::new,
+                        Collectors.counting()))
+                .forEach((why, count) -> results.add(new RuleResult.Remark(
+                        "unjudged trials in " + why.replaceFirst(",.*", ""),
+                        TerminalSanitizer.line(
+                                NameListFormat.count(count, "trial") + " could not be judged in " + why))));
+        return results;
+    }
+}

@@ -1,0 +1,220 @@
+package dev.faultline.clients.internal.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.faultline.checkers.history.FailureKind;
+import dev.faultline.checkers.history.OperationFailure;
+import dev.faultline.checkers.internal.journey.JourneyOutline;
+import dev.faultline.checkers.internal.journey.JourneyOutline.Kind;
+import dev.faultline.checkers.internal.journey.JourneyReply;
+import dev.faultline.checkers.internal.journey.JourneyRequest;
+import dev.faultline.checkers.internal.journey.JourneyRequest.Purpose;
+import dev.faultline.clients.Login;
+import dev.faultline.clients.internal.ReportsConnectFailure;
+import dev.faultline.clients.internal.http.JourneyDeclaration.Step;
+import dev.faultline.clients.internal.journey.ReplayText;
+import dev.faultline.clients.internal.journey.ReplayValues;
+import dev.faultline.clients.internal.journey.ReplayValues.Capture;
+import dev.faultline.clients.internal.journey.ReplyFields;
+import dev.faultline.clients.internal.journey.ShownIds;
+import dev.faultline.clients.internal.web.HtmlParser;
+import dev.faultline.clients.internal.web.UnusableReply;
+import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.client.DefiniteFailure;
+import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.time.Clock;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Sends the steps of a journey for one process. It keeps each replay's values and cookies, and decides nothing: the search says which step
+ * comes next. No captured value is part of an operation.
+ */
+record JourneyProcess(
+        JourneyDeclaration journey, Replays replays, Connection connection, Login login, Clock clock, Duration timeout)
+        implements ClientProcess, ReportsConnectFailure {
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    /** What the processes of one run share, by the number of the replay. */
+    record Replays(ReplayValues values, Map<Integer, CookieJar> cookies) {
+        Replays() {
+            this(new ReplayValues(), new ConcurrentHashMap<>());
+        }
+    }
+
+    @Override
+    public Completion invoke(Invocation invocation) {
+        if (invocation.function().equals(JourneyOutline.FUNCTION)) {
+            return Completion.ok(journey.outline().toData());
+        }
+        JourneyRequest request = JourneyRequest.of(invocation.value());
+        Step step = journey.steps().get(journey.outline().at(request.position()).number() - 1);
+        if (request.purpose() == Purpose.LOOKUP && !mayShowValues(request, step)) {
+            return Completion.ok(
+                    JourneyReply.answered(0, "", Map.of(), false, "").toData());
+        }
+        Optional<Capture> lacking = step.sources().stream()
+                .filter(source ->
+                        replays.values().get(request.journey(), source).isEmpty())
+                .findFirst();
+        if (lacking.isPresent()) {
+            return Completion.fail(
+                    invocation.value(),
+                    FailureKind.OTHER,
+                    "not sent, because step " + lacking.get().step() + " gave no {"
+                            + lacking.get().name() + "}");
+        }
+        try {
+            return completion(invocation, request, step, send(request, step));
+        } catch (DefiniteFailure e) {
+            return Completion.fail(invocation.value(), FailureKind.NOT_SENT, String.valueOf(e.getMessage()));
+        } catch (SocketTimeoutException e) {
+            return Completion.info(invocation.value(), FailureKind.TIMED_OUT, "no complete reply within --op-timeout");
+        } catch (IOException e) {
+            return Completion.info(invocation.value(), FailureKind.OTHER, "no complete reply: " + e.getMessage());
+        }
+    }
+
+    private List<Capture> capturesOf(int step) {
+        return journey.steps().get(step - 1).captures().names().stream()
+                .map(name -> new Capture(step, name))
+                .toList();
+    }
+
+    /** A rehearsal asks each read where it shows the subject's values. A trial sends only the reads that did. */
+    private boolean mayShowValues(JourneyRequest request, Step read) {
+        List<Capture> wanted = capturesOf(request.subject());
+        if (request.role() == JourneyRequest.Role.REHEARSAL) {
+            return read.sources().stream()
+                    .allMatch(source -> !wanted.contains(source)
+                            && replays.values().get(request.journey(), source).isPresent());
+        }
+        wanted.forEach(capture -> replays.values().assumeUsual(request.journey(), capture));
+        return wanted.stream()
+                .anyMatch(capture -> replays.values().isShownBy(read.outline().number(), capture));
+    }
+
+    private Reply send(JourneyRequest request, Step step) throws DefiniteFailure, IOException {
+        if (request.purpose() == Purpose.NEW_SESSION) {
+            replays.cookies().remove(request.journey());
+        }
+        CookieJar cookies =
+                replays.cookies().computeIfAbsent(request.journey(), any -> new CookieJar(journey.cookies()));
+        PreparedRequest filled = DeclaredOperation.below(journey.prefix(), step.template(), values(request, step));
+        long deadline = clock.nanos() + timeout.toNanos();
+        // The last poll needs time for its reply.
+        long lastPoll = deadline - timeout.toNanos() / 2;
+        while (true) {
+            Reply reply = connection.send(cookies.addTo(filled), deadline);
+            synchronized (cookies) {
+                cookies.takeFrom(reply);
+                if (step.outline().kind() == Kind.LOGIN) {
+                    cookies.share();
+                }
+            }
+            if (step.until().isEmpty()
+                    || request.position() != step.outline().number()
+                    || step.until().stream().anyMatch(one -> one.test(reply) == ReplyCondition.Truth.TRUE)
+                    || clock.nanos() > lastPoll) {
+                return reply;
+            }
+            clock.pause(POLL.toNanos());
+        }
+    }
+
+    private Map<String, Object> values(JourneyRequest request, Step step) {
+        Map<String, Object> values = LoginSession.placeholders(
+                login, 1_000_000L * request.journey() + step.outline().number());
+        values.put(JourneyDeclaration.FRESH, (long) request.journey());
+        step.undefined().forEach(name -> values.put(name, PlaceholderTemplate.MISSING));
+        step.sources()
+                .forEach(source -> values.put(
+                        source.name(),
+                        replays.values().get(request.journey(), source).orElseThrow()));
+        return values;
+    }
+
+    private Completion completion(Invocation invocation, JourneyRequest request, Step step, Reply reply) {
+        if (ReplyClassifier.isTransient(reply) || (reply.isCut() && reply.hasBody())) {
+            return new Completion(
+                    Completion.Outcome.INFO,
+                    invocation.value(),
+                    reply.toString(),
+                    new OperationFailure(
+                            FailureKind.OTHER, reply.isCut() ? OperationFailure.NO_STATUS : reply.errorStatus()));
+        }
+        ReplayText text = replays.values().textOf(request.journey());
+        String location = reply.header("location").stream()
+                .filter(any -> reply.status() / 100 == 3)
+                .map(text::ofLocation)
+                .findFirst()
+                .orElse("");
+        JourneyReply bare = JourneyReply.answered(reply.status(), location, Map.of(), false, "");
+        if (request.purpose() == Purpose.LOOKUP) {
+            ShownIds shown =
+                    reply.isJson() ? ShownIds.inJson(reply.content(), text) : ShownIds.inPage(reply.page(), text);
+            capturesOf(request.subject())
+                    .forEach(wanted -> replays.values()
+                            .lookUp(request.journey(), wanted, step.outline().number(), shown));
+            return Completion.ok(bare.toData());
+        }
+        // An error's reply may have an ID or a redirect too.
+        boolean captures = request.position() == step.outline().number()
+                && request.purpose() != Purpose.STEP_KEEPING_VALUES
+                && (request.expected().isEmpty() || bare.acknowledges(request.expected()));
+        String problem = captures ? capture(request.journey(), step, reply) : "";
+        Kind kind = step.outline().kind();
+        if (!request.isCompared() || kind == Kind.LOGIN || kind == Kind.ONCE) {
+            return Completion.ok(JourneyReply.answered(reply.status(), location, Map.of(), false, problem)
+                    .toData());
+        }
+        ReplyFields fields = fields(reply, text);
+        return Completion.ok(JourneyReply.answered(
+                        reply.status(), location, fields.without(step.ignored()), fields.isShared(), problem)
+                .toData());
+    }
+
+    private static ReplyFields fields(Reply reply, ReplayText text) {
+        JsonNode document = reply.document();
+        if (reply.isJson() || !document.isTextual()) {
+            return ReplyFields.ofJson(document, text);
+        }
+        String body = document.asText();
+        return ReplyFields.ofLines(body.startsWith("<") ? HtmlParser.textsOf(body) : body.lines(), text);
+    }
+
+    /** Returns why a value is missing, or nothing. */
+    private String capture(int replay, Step step, Reply reply) {
+        try {
+            step.captures().from(reply).forEach((name, value) -> {
+                Capture capture = new Capture(step.outline().number(), name);
+                boolean credential = step.outline().kind() == Kind.LOGIN
+                        && value.toString().length() >= 20
+                        && !value.toString().contains("://");
+                if (!(value instanceof CapturedValues.PageValue) && (credential || journey.isSecret(capture))) {
+                    LoginSession.mask(name, value);
+                }
+                replays.values()
+                        .put(replay, capture, (JsonNode) value, step.outline().kind() == Kind.ONCE);
+            });
+            return "";
+        } catch (UnusableReply e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    @Override
+    public Optional<IOException> connectFailure() {
+        return connection.connectFailure();
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}
