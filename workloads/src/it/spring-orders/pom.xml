@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The Spring Boot application of the tutorial docs/start/spring-boot.md. -->
+<!-- The Spring Boot application of the guide, docs/start/junit.md. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <parent>

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The manual is short, and every page is easy to reach and has working links. */
 class PagesTest {
     /** Shorten the manual if it grows beyond this. Splitting a page does not help. */
-    private static final int WORDS_MAX = 75_000;
+    private static final int WORDS_MAX = 72_000;
+
+    private static final int GUIDE_WORDS_MAX = 5_000;
 
     private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
@@ -61,13 +63,22 @@ class PagesTest {
 
     @Test
     void the_manual_is_short() {
-        long words = Stream.concat(Stream.of(Path.of("README.md")), Manual.pages("docs").stream())
-                .mapToLong(page -> WORD.matcher(Manual.text(page)).results().count())
-                .sum();
-
-        assertThat(words)
+        assertThat(words(Stream.concat(Stream.of(Path.of("README.md")), Manual.pages("docs").stream())))
                 .as("words in README.md and docs/, with generated pages and code blocks")
                 .isLessThanOrEqualTo(WORDS_MAX);
+    }
+
+    @Test
+    void the_guide_has_four_short_pages() {
+        List<Path> guide = Manual.pages("docs/start");
+
+        assertThat(guide).hasSize(4);
+        assertThat(words(guide.stream())).as("words in docs/start").isLessThanOrEqualTo(GUIDE_WORDS_MAX);
+    }
+
+    private static long words(Stream<Path> pages) {
+        return pages.mapToLong(page -> WORD.matcher(Manual.text(page)).results().count())
+                .sum();
     }
 
     private static Stream<String> links(Path page) {

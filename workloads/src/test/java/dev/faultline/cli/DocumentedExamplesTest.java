@@ -43,8 +43,7 @@ class DocumentedExamplesTest {
     static Stream<String> classes() {
         return Stream.concat(
                 examples("java").stream(),
-                Manual.blocks(Path.of("docs/start/spring-boot.md"), "java").stream()
-                        .limit(1));
+                Manual.blocks(Path.of("docs/start/junit.md"), "java").stream().limit(1));
     }
 
     /** The whole Compose files. The other YAML blocks are excerpts. */
@@ -107,13 +106,13 @@ class DocumentedExamplesTest {
     @Test
     void the_spring_tutorial_shows_the_test_of_the_example_project() throws IOException {
         assertThat(Files.readString(Path.of("src/it/spring-orders/src/test/java/com/example/orders/OrdersIT.java")))
-                .contains(Manual.blocks(Path.of("docs/start/spring-boot.md"), "java")
-                        .get(1));
+                .contains(Manual.blocks(Path.of("docs/start/junit.md"), "java").get(1));
     }
 
     @Test
     void the_guide_quotes_the_compose_file_of_the_shop() {
         assertThat(Manual.text(Path.of("docs/examples/shop/compose.yaml")))
+                .contains(Manual.blocks(Path.of("docs/start/tutorial.md"), "yaml"))
                 .contains(Manual.blocks(Path.of("docs/start/http-service.md"), "yaml"));
     }
 
@@ -122,9 +121,15 @@ class DocumentedExamplesTest {
         String page = Manual.text(Path.of("docs/reference/workloads.md"));
         assertThat(ServiceLoader.load(Workload.class))
                 .isNotEmpty()
-                .allSatisfy(workload -> assertThat(page)
-                        .contains("| `" + workload.name() + "` | `"
-                                + workload.getClass().getName().replace("dev.faultline.workloads.", "") + "` |"));
+                .allSatisfy(workload -> assertThat(page).contains(entryOf(workload)));
+    }
+
+    /** The class, followed by the workload's name if that differs. */
+    private static String entryOf(Workload<?> workload) {
+        Class<?> type = workload.getClass();
+        String entry = "`" + type.getName().replace("dev.faultline.workloads.", "") + "`";
+        boolean sameName = type.getSimpleName().equalsIgnoreCase(workload.name().replace("-", ""));
+        return sameName ? entry : entry + " (`" + workload.name() + "`)";
     }
 
     private static List<String> needed(Class<?> type) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The tutorial works as written. {@code TutorialIT} runs the commands that need Docker. */
+/** The manual's examples of simulation and of Redis work as written. {@code suites.TutorialIT} runs those that need Docker. */
 @Isolated
 class TutorialIT {
     private static final Path EXAMPLES = Manual.TOP.resolve("docs/examples");
@@ -27,11 +27,11 @@ class TutorialIT {
     Path results;
 
     @Test
-    void part_one_finds_replays_and_shrinks_a_bug() throws IOException {
-        List<Manual.Step> steps = Manual.steps(Path.of("docs/start/tutorial.md"));
+    void the_simulation_finds_replays_and_shrinks_a_bug() throws IOException {
+        List<Manual.Step> steps = Manual.steps(Path.of("docs/finding-bugs/simulation.md"));
         assertThat(steps)
                 .extracting(step -> step.arguments().get(0))
-                .containsSubsequence("run", "run", "replay", "shrink", "replay", "run");
+                .containsSubsequence("run", "replay", "shrink", "replay", "run");
 
         for (Manual.Step step : steps) {
             List<String> arguments = new ArrayList<>(step.arguments());
@@ -58,11 +58,11 @@ class TutorialIT {
     }
 
     @Test
-    void part_two_shows_the_example_files_as_they_are() throws IOException {
-        assertThat(Manual.blocks(Path.of("docs/start/tutorial-compose.md"), "yaml"))
-                .containsExactly(
-                        Files.readString(EXAMPLES.resolve("redis/compose.yaml")),
-                        Files.readString(EXAMPLES.resolve("redis/durable.yaml")));
+    void the_redis_example_shows_its_files_as_they_are() throws IOException {
+        Path page = Path.of("docs/your-system/clients.md");
+        assertThat(Manual.blocks(page, "yaml")).contains(Files.readString(EXAMPLES.resolve("redis/compose.yaml")));
+        assertThat(List.of(Manual.text(page), Files.readString(EXAMPLES.resolve("redis/durable.yaml"))))
+                .allSatisfy(text -> assertThat(text).contains("--appendonly yes --appendfsync always"));
         assertThat(ComposeSystem.read(EXAMPLES.resolve("redis/compose.yaml"), "compose.yaml", Map.of())
                         .system()
                         .ports()
@@ -71,9 +71,9 @@ class TutorialIT {
     }
 
     @Test
-    void part_two_and_the_example_matrix_name_files_that_exist() {
+    void the_redis_example_and_the_example_matrix_name_files_that_exist() {
         Stream<List<String>> tests = Stream.concat(
-                Manual.steps(Path.of("docs/start/tutorial-compose.md")).stream().map(Manual.Step::arguments),
+                Manual.steps(Path.of("docs/your-system/clients.md")).stream().map(Manual.Step::arguments),
                 Matrix.read(EXAMPLES.resolve("ci/matrix.txt")).stream().map(Matrix.Line::words));
         assertThat(tests.flatMap(words ->
                         Stream.of(words.get(words.indexOf("--system") + 1).split(","))))

@@ -156,7 +156,7 @@ class ArchiveIT {
     @Test
     @Tag("release")
     void the_simulated_tutorial_works() throws Exception {
-        follow("docs/start/tutorial.md");
+        follow("docs/finding-bugs/simulation.md");
     }
 
     @Test
@@ -166,7 +166,7 @@ class ArchiveIT {
                 .formatted(top.resolve("workloads/src/it/compose/redis"), TutorialIT.baseImage());
         Path file = top.resolve("docs/examples/redis/compose.yaml");
         Files.writeString(file, Files.readString(file).replace("image: redis:7", build));
-        follow("docs/start/tutorial-compose.md");
+        follow("docs/your-system/clients.md");
     }
 
     private static void follow(String page) throws Exception {

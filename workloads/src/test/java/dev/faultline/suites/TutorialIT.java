@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The tutorial's commands on a Compose file end as the page says. */
+/** The commands of the manual's Redis example end as the page says. */
 @ExtendWith(Containers.class)
 @Tag("slow")
 class TutorialIT {
@@ -31,7 +31,7 @@ class TutorialIT {
     Path results;
 
     static List<Manual.Step> steps() {
-        return Manual.steps(Path.of("docs/start/tutorial-compose.md"));
+        return Manual.steps(Path.of("docs/your-system/clients.md"));
     }
 
     @ParameterizedTest

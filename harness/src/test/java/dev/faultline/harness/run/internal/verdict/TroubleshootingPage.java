@@ -26,7 +26,7 @@ final class TroubleshootingPage {
 
             ## Why a run is INVALID
 
-            Before you report a bug, [rule out mistakes in the test](../start/trust.md#when-invalid-is-wrong).
+            Before you report a bug, [rule out mistakes in the test](../start/reading-a-failure.md#3-rule-out-a-mistake-in-the-test).
             """;
 
     /** A common failure before the load starts, with a part of its message and the class that prints it. */
