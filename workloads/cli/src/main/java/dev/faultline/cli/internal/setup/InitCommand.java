@@ -8,6 +8,8 @@ import dev.faultline.compose.ObservedSection;
 import dev.faultline.compose.Section;
 import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.internal.init.UnresolvedProbePath;
+import dev.faultline.compose.internal.journey.DerivedClients;
+import dev.faultline.compose.internal.journey.DerivedJourney;
 import dev.faultline.compose.internal.requests.RequestFile;
 import dev.faultline.compose.internal.requests.SecretVariables;
 import dev.faultline.harness.internal.GitQueries;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,7 +73,8 @@ public final class InitCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description =
                     "Like --observe, but derives a test of data from curl commands or a HAR file that log in, create"
-                            + " one thing and read it. Secrets go to .env. The exit code is 1 if the requests do not work.")
+                            + " one thing and read it. Several writes also give a journey, which tests them all."
+                            + " Secrets go to .env. The exit code is 1 if the requests do not work.")
     @Nullable
     Path requests;
 
@@ -238,7 +242,14 @@ public final class InitCommand implements Callable<Integer> {
             return check ? check() : ExitCode.VALID;
         }
         print("written to " + file + ":", text);
-        stack.durations().of(ComposeSystem.tests(file, System.getenv())).forEach(System.out::println);
+        Optional<DerivedJourney> journey = observer.derived().flatMap(DerivedClients::journey);
+        stack.durations()
+                .of(
+                        ComposeSystem.tests(file, System.getenv()),
+                        journey.map(DerivedJourney::writes).orElse(0),
+                        journey.map(DerivedJourney::length).orElse(Duration.ZERO))
+                .forEach(System.out::println);
+        observer.derived().ifPresent(clients -> clients.withoutSet().forEach(System.out::println));
         return check ? check() : next(text, observer.hasRequest());
     }
 

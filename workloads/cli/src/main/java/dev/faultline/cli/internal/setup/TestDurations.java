@@ -22,12 +22,31 @@ record TestDurations(Duration setup, Duration start) {
 
     private static final int KILLS_AT_CALL = 2;
 
-    /** One line for each test. They have the default time limit and recovery time. */
-    List<String> of(List<DeclaredTest> tests) {
+    /** A write of a journey makes about two calls that commit. */
+    private static final int CALLS_OF_WRITE = 2;
+
+    private static final int TRIALS_AT_CALL = 7;
+
+    /**
+     * One line for each test. They have the default time limit and recovery time.
+     *
+     * @param writes the number of the journey's writes, if a test has that workload
+     * @param journey how long one journey takes
+     */
+    List<String> of(List<DeclaredTest> tests, int writes, Duration journey) {
         return tests.stream()
                 .map(test -> test.at().name() + " takes about "
-                        + duration(test.options().getOrDefault(Setting.TRAP.name(), List.of())))
+                        + (test.options().containsValue(List.of("journey"))
+                                ? duration(writes, journey)
+                                : duration(test.options().getOrDefault(Setting.TRAP.name(), List.of()))))
                 .toList();
+    }
+
+    private String duration(int writes, Duration journey) {
+        Duration call = journey.multipliedBy(TRIALS_AT_CALL).plus(start.multipliedBy(KILLS_AT_CALL));
+        Duration all = setup.plus(OVERHEAD).plus(call.multipliedBy((long) writes * CALLS_OF_WRITE));
+        return Math.max(1, Math.round(all.toSeconds() / 60.0)) + " min, for " + writes * CALLS_OF_WRITE * TRIALS_AT_CALL
+                + " trials or so; --option step=N tests one write";
     }
 
     private String duration(List<String> traps) {

@@ -18,13 +18,14 @@ class TestDurationsTest {
         Path file = Files.writeString(folder.resolve("compose.yaml"), """
                 services: {api: {image: api}}
                 x-faultline:
-                  tests: {writes: {trap: every-write}, crashes: {faults: [kill]}}
+                  tests: {writes: {trap: every-write}, crashes: {faults: [kill]}, all: {workload: journey, trap: every-write}}
                 """);
         TestDurations durations = new TestDurations(Duration.ofSeconds(40), Duration.ofSeconds(30));
 
-        assertThat(durations.of(ComposeSystem.tests(file, Map.of())))
+        assertThat(durations.of(ComposeSystem.tests(file, Map.of()), 5, Duration.ofSeconds(3)))
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("writes takes about 55 s, and 65 s more for each write"),
-                        line -> assertThat(line).isEqualTo("crashes takes about 145 s"));
+                        line -> assertThat(line).isEqualTo("crashes takes about 145 s"),
+                        line -> assertThat(line).startsWith("all takes about 14 min, for 70 trials"));
     }
 }

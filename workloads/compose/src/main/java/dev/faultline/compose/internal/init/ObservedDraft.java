@@ -28,8 +28,7 @@ final class ObservedDraft {
     }
 
     String write(Credentials credentials) {
-        TestsDraft.write(
-                seen.groups(), guess, seen.request.orElse(null) instanceof ObservedRequest.WriteAndRead, lines);
+        TestsDraft.write(seen.groups(), guess, seen.derived(), lines);
         plain.listOthers();
         if (seen.request.orElse(null) instanceof GetRequest) {
             lines.comment("Only GET requests were sent. Writes may need more groups in calls, or more members.");
@@ -43,9 +42,8 @@ final class ObservedDraft {
         ClientDraft client = new ClientDraft(guess, credentials, lines);
         if (usesStoreClient()) {
             client.write();
-        } else if (seen.request.orElse(null) instanceof ObservedRequest.WriteAndRead derived) {
-            lines.comment("Observed: these requests store a value and read it back.");
-            derived.client().yaml().lines().forEach(lines::append);
+        } else if (seen.derived().isPresent()) {
+            seen.derived().get().yaml().forEach(lines::append);
         } else {
             client.explainProbe();
             client.askToLiftLimits();

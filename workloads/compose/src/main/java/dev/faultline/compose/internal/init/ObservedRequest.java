@@ -1,6 +1,6 @@
 package dev.faultline.compose.internal.init;
 
-import dev.faultline.compose.internal.requests.DerivedClient;
+import dev.faultline.compose.internal.journey.DerivedClients;
 import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
 import dev.faultline.harness.cluster.Node;
 
@@ -12,16 +12,16 @@ interface ObservedRequest {
 
     boolean succeeds(Node node, TimedOutConnectionHolder overdue);
 
-    /** The write and the read from {@code --requests}, which must both succeed. */
-    record WriteAndRead(NamedGroup entry, int port, DerivedClient client) implements ObservedRequest {
+    /** The write and the read from {@code --requests}, which must both succeed, or else a journey's first write. */
+    record WriteAndRead(NamedGroup entry, int port, DerivedClients clients) implements ObservedRequest {
         @Override
         public boolean succeeds(Node node, TimedOutConnectionHolder overdue) {
-            return client.isServed(node, overdue);
+            return clients.isServed(node, overdue);
         }
 
         @Override
         public String toString() {
-            return "the write or the read";
+            return clients.hasSet() ? "the write or the read" : "the first write";
         }
     }
 }

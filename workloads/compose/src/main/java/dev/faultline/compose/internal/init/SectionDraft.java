@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +43,7 @@ public final class SectionDraft {
     }
 
     private String write(Credentials credentials) {
-        TestsDraft.write(groups, guess, /* writes= */ false, lines);
+        TestsDraft.write(groups, guess, Optional.empty(), lines);
         if (guess.hasOnlyTools()) {
             lines.comment("To do: choose the nodes. All services of this file look like tools or monitoring.");
         }

@@ -3,6 +3,7 @@ package dev.faultline.compose.internal.init;
 import dev.faultline.compose.internal.Environment;
 import dev.faultline.compose.internal.init.OutageExperiments.Effect;
 import dev.faultline.compose.internal.init.OutageExperiments.Service;
+import dev.faultline.compose.internal.journey.DerivedClients;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,12 @@ final class StackObservation {
 
     List<NamedGroup> groups() {
         return groups;
+    }
+
+    Optional<DerivedClients> derived() {
+        return request.orElse(null) instanceof ObservedRequest.WriteAndRead derived
+                ? Optional.of(derived.clients())
+                : Optional.empty();
     }
 
     NamedGroup entry() {

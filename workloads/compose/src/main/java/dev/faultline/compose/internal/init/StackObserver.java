@@ -2,8 +2,7 @@ package dev.faultline.compose.internal.init;
 
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.init.OutageExperiments.Effect;
-import dev.faultline.compose.internal.requests.ClientDerivation;
-import dev.faultline.compose.internal.requests.DerivedClient;
+import dev.faultline.compose.internal.journey.DerivedClients;
 import dev.faultline.compose.internal.requests.RequestFile;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.Excerpts;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * since an application need not recover from the kill.
  *
  * <p>With {@code --requests}, a derived write and read replace that GET, and nothing is killed. A second start then
- * confirms the declaration, whose setup can run only once on a stack.
+ * confirms the declaration, whose setup can run only once on a stack. Several writes also give a journey.
  */
 public final class StackObserver {
     /** How long an application may answer with errors after its ports have opened. */
@@ -49,7 +48,7 @@ public final class StackObserver {
     private final Credentials credentials;
     private final List<String> given;
     private final Optional<RequestFile> requests;
-    private Optional<DerivedClient> unconfirmed = Optional.empty();
+    private Optional<DerivedClients> unconfirmed = Optional.empty();
     private StackObservation seen;
     private Optional<String> problem = Optional.empty();
     /** The request that failed after the kill, if the chosen one did not. */
@@ -154,7 +153,7 @@ public final class StackObserver {
      */
     public void observe(Field field, Consumer<String> progress, BooleanSupplier stopped) {
         if (unconfirmed.isPresent()) {
-            confirm(new OutageExperiments(field, seen.traffic, stopped), progress);
+            confirm(new OutageExperiments(field, seen.traffic, stopped));
             return;
         }
         Optional<GetRequest> known = substitute;
@@ -189,36 +188,40 @@ public final class StackObserver {
 
     private void derive(OutageExperiments stack, RequestFile file, Consumer<String> progress) {
         Duration patience = stack.field().timeout(VISIBLE_WITHIN);
-        DerivedClient client =
-                new ClientDerivation(file, requested(stack), patience, progress, stack.stopped()).derive();
+        DerivedClients clients = new DerivedClients(file, requested(stack), patience, progress, stack.stopped());
+        clients.deriveSet();
         inspect(stack.field());
         seen.regroup();
         NamedGroup entry = seen.groups().stream()
                 .filter(group -> group.services().contains(file.entry().service()))
                 .findFirst()
                 .orElseThrow();
+        boolean hasCalls = TestsDraft.hasCalls(seen.groups());
+        boolean hasSet = clients.hasSet();
+        if (!hasSet) {
+            clients.deriveJourney(requested(stack), hasCalls);
+        }
         ObservedRequest request =
-                new ObservedRequest.WriteAndRead(entry, file.entry().port(), client);
+                new ObservedRequest.WriteAndRead(entry, file.entry().port(), clients);
         seen.request = Optional.of(request);
         stack.awaitService(request);
         seen.groups().forEach(group -> pause(stack, group, request, progress));
-        unconfirmed = Optional.of(client);
-        progress.accept("the services start again, to try the declaration with empty volumes");
+        if (hasSet) {
+            clients.deriveJourney(requested(stack), hasCalls);
+        }
+        unconfirmed = Optional.of(clients).filter(DerivedClients::needsAnotherStart);
+        unconfirmed.ifPresent(
+                any -> progress.accept("the services start again, to try the declaration with empty volumes"));
     }
 
-    private void confirm(OutageExperiments stack, Consumer<String> progress) {
+    private void confirm(OutageExperiments stack) {
         try {
             unconfirmed.orElseThrow().confirm(requested(stack));
-            progress.accept("the declared client read back what it wrote");
+            unconfirmed = unconfirmed.filter(DerivedClients::needsAnotherStart);
         } catch (IllegalStateException e) {
-            if (!stack.stopped().getAsBoolean() && unconfirmed.orElseThrow().restoreSetup()) {
-                progress.accept(
-                        "the client did not work without the requests that were left out, so the services start again");
-                return;
-            }
             problem = Optional.of(String.valueOf(e.getMessage()));
+            unconfirmed = Optional.empty();
         }
-        unconfirmed = Optional.empty();
     }
 
     private Node requested(OutageExperiments stack) {
@@ -242,6 +245,11 @@ public final class StackObserver {
     /** Whether the client of the section is a request that was observed. */
     public boolean hasRequest() {
         return seen.request.isPresent();
+    }
+
+    /** What {@code --requests} has given. */
+    public Optional<DerivedClients> derived() {
+        return seen.derived();
     }
 
     /** The lines below the section's name. */

@@ -1,6 +1,8 @@
 package dev.faultline.compose.internal.init;
 
+import dev.faultline.compose.internal.journey.DerivedClients;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -8,8 +10,19 @@ import java.util.stream.Stream;
 final class TestsDraft {
     private TestsDraft() {}
 
-    /** @param writes whether the client is known to write, without which a search could check nothing */
-    static void write(List<NamedGroup> groups, TopologyGuess guess, boolean writes, YamlLines lines) {
+    /** Whether there are calls between groups, at which a search could inject faults. */
+    static boolean hasCalls(List<NamedGroup> groups) {
+        return groups.stream().filter(group -> !group.tier().isBalancer()).count() > 1;
+    }
+
+    /** @param derived the clients that are known to write, without which a search could check nothing */
+    static void write(List<NamedGroup> groups, TopologyGuess guess, Optional<DerivedClients> derived, YamlLines lines) {
+        boolean writes = derived.filter(DerivedClients::hasSet).isPresent();
+        boolean journey = derived.flatMap(DerivedClients::journey).isPresent();
+        if (journey && !writes) {
+            lines.nest("tests", () -> addJourney(lines));
+            return;
+        }
         // A few random kills could all miss the group that has the data.
         List<String> kills = groups.stream()
                 .filter(group -> groups.size() > 1 && !group.tier().isBalancer())
@@ -21,12 +34,15 @@ final class TestsDraft {
                         lines.target().firstCrashes().stream(), (kills.isEmpty() ? any : kills).stream())
                 .toList();
         lines.comment("Each test also checks data, if the client below can write and read it.");
-        boolean searches = kills.size() > 1 && writes;
+        boolean searches = hasCalls(groups) && writes;
         lines.nest("tests", () -> {
             if (searches) {
                 lines.comment(
                         "Checks the data after a race, a lost message and a kill at each write between the groups.");
                 lines.stated("survives-every-write", "{trap: every-write}");
+            }
+            if (journey) {
+                addJourney(lines);
             }
             lines.comment("Checks that the system serves again after its processes are killed and restarted.");
             lines.stated("survives-crashes", test(lines.target(), crashes, List.of()));
@@ -47,11 +63,17 @@ final class TestsDraft {
             if (searches) {
                 lines.comment("Goes on to the reads and the statements inside transactions, which takes much longer.");
                 lines.stated("survives-every-call", "{trap: every-call, nightly-only: true}");
-            } else if (kills.size() > 1) {
+            } else if (hasCalls(groups)) {
                 lines.comment("Once the client writes, this tries a race, a lost message and a kill at each write:");
                 lines.comment("survives-every-write: {trap: every-write}");
             }
         });
+    }
+
+    private static void addJourney(YamlLines lines) {
+        lines.comment(
+                "Checks that the journey ends as usual after a race, a lost message or a kill at each of its writes.");
+        lines.stated("survives-journey", "{workload: journey, trap: every-write}");
     }
 
     private static String test(DraftTarget target, List<String> faults, List<String> more) {

@@ -14,26 +14,29 @@ import java.util.regex.Pattern;
  * The values that requests take from earlier replies. A <i>reference</i> to one is its name between two private-use
  * characters, so that no brace in the user's text can be mistaken for a placeholder.
  */
-final class Captures {
-    static final Pattern REFERENCE = Pattern.compile("\uE000(\\w+)\uE001");
+public final class Captures {
+    public static final Pattern REFERENCE = Pattern.compile("\uE000(\\w+)\uE001");
     static final String VALUE = reference("value");
-    static final String ID = reference("id");
+    public static final String ID = reference("id");
+
+    /** A number that is new in each journey. A place may have it too. */
+    public static final String FRESH = reference("fresh");
 
     private final Map<String, Source> sources = new LinkedHashMap<>();
 
     /** A place in the reply to the request with this number. */
-    record Source(int request, String place) {}
+    public record Source(int request, String place) {}
 
-    static String reference(String name) {
+    public static String reference(String name) {
         return "\uE000" + name + "\uE001";
     }
 
-    static List<String> namesIn(String text) {
+    public static List<String> namesIn(String text) {
         return REFERENCE.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
     /** The text as a declaration has it. */
-    static String declared(String text) {
+    public static String declared(String text) {
         return REFERENCE.matcher(text.replaceAll("\\{[a-z]+}", "\\\\$0")).replaceAll("{$1}");
     }
 
@@ -45,9 +48,10 @@ final class Captures {
     }
 
     /** Returns a reference to this place, under a free name like the wanted one. */
-    String add(int request, String wanted, String place) {
+    public String add(int request, String wanted, String place) {
         String plain = wanted.toLowerCase(Locale.ROOT).replaceAll("\\W", "_").replaceFirst("^[^a-z]+", "");
-        String base = plain.isEmpty() || TrialExchange.isPlaceholder(plain) ? "new_" + plain : plain;
+        String base =
+                plain.isEmpty() || plain.equals("fresh") || TrialExchange.isPlaceholder(plain) ? "new_" + plain : plain;
         Source source = new Source(request, place);
         String name = base;
         for (int i = 2; !sources.computeIfAbsent(name, free -> source).equals(source); i++) {
@@ -57,14 +61,14 @@ final class Captures {
     }
 
     /** The captures that the text refers to, by name. */
-    Map<String, Source> usedBy(String text) {
+    public Map<String, Source> usedBy(String text) {
         Map<String, Source> used = new LinkedHashMap<>(sources);
         used.keySet().retainAll(namesIn(text));
         return used;
     }
 
     /** The places in one request's reply that these others use, by name. */
-    Map<String, String> places(RecordedRequest source, Collection<RecordedRequest> users) {
+    public Map<String, String> places(RecordedRequest source, Collection<RecordedRequest> users) {
         Map<String, String> places = new LinkedHashMap<>();
         users.stream()
                 .flatMap(user -> usedBy(user.text()).entrySet().stream())

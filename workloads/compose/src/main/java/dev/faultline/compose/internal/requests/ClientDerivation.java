@@ -1,5 +1,6 @@
 package dev.faultline.compose.internal.requests;
 
+import dev.faultline.clients.internal.http.TrialExchange;
 import dev.faultline.compose.internal.requests.WriteSearch.Pair;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.secret.Secrets;
@@ -25,6 +26,7 @@ public final class ClientDerivation {
     private final RequestFile file;
     private final ReplaySession session;
     private final Consumer<String> progress;
+    private Map<Integer, TrialExchange> firstReplies = Map.of();
 
     /** @param patience how long a write may take to become visible */
     public ClientDerivation(
@@ -36,7 +38,12 @@ public final class ClientDerivation {
 
     /** @throws IllegalStateException with the exchange that did not work, and a line that says what to add */
     public DerivedClient derive() {
-        RequestReplay replay = new RequestReplay(file, session);
+        RequestReplay replay;
+        try {
+            replay = new RequestReplay(file, session);
+        } finally {
+            firstReplies = Map.copyOf(session.replies);
+        }
         List<IllegalStateException> failures = new ArrayList<>();
         replay.failures.forEach((request, failure) -> {
             if (!request.isQuery()) {
@@ -58,6 +65,11 @@ public final class ClientDerivation {
                         "no request has a field that could carry a value, or a reply with a new ID",
                         "add a request that creates something")
                 : failures.get(0);
+    }
+
+    /** What each request, by its number, got when the stack was new. It is known even if the derivation has failed. */
+    public Map<Integer, TrialExchange> firstReplies() {
+        return firstReplies;
     }
 
     private DerivedClient complete(Pair pair, List<RecordedRequest> earlier, Set<Integer> settingCookies) {

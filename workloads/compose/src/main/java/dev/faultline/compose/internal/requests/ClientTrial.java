@@ -21,16 +21,21 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a declaration with the client that a test uses. An operation that does not succeed throws {@link IllegalStateException}. */
-final class ClientTrial implements AutoCloseable {
+public final class ClientTrial implements AutoCloseable {
     private final ClientProcess process;
     private long operations;
 
     ClientTrial(Map<String, Object> client, Node node, int port) {
+        process = process("set", client, node, port);
+    }
+
+    /** The client that a run of this workload would have. */
+    public static ClientProcess process(String workload, Map<String, Object> client, Node node, int port) {
         Map<String, Object> declared = new HashMap<>(client);
         declared.put("url", "http://{host}:" + port);
         TakesOperations clients = (TakesOperations) ClientKinds.of(declared).offered();
-        process = call(() -> clients.client(
-                "set", node, Options.resolve(List.of(), Map.of()), TimeoutScaling.seconds(15), Path.of("")));
+        return call(() -> clients.client(
+                workload, node, Options.resolve(List.of(), Map.of()), TimeoutScaling.seconds(15), Path.of("")));
     }
 
     void add(long value) {

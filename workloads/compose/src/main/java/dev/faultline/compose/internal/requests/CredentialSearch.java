@@ -11,7 +11,7 @@ import java.util.Set;
  * Finds the credentials that no name reveals. It sends each request without one literal at a time. A literal is a
  * credential if the server then answers with 401, 403 or a redirect to a login, but not when the request is complete.
  */
-record CredentialSearch(ReplaySession session, SecretVariables variables) {
+public record CredentialSearch(ReplaySession session, SecretVariables variables) {
     /** A shorter segment is more likely a route, and many servers refuse unknown routes with 401 or 403. */
     private static final int SEGMENT_LENGTH_MIN = 16;
 
@@ -51,9 +51,28 @@ record CredentialSearch(ReplaySession session, SecretVariables variables) {
         }
     }
 
+    /**
+     * For a step of a journey, which may repeat a request. A value of one or two characters protects nothing.
+     *
+     * @param tried the names and values that earlier steps had, to which it adds this step's
+     * @param prepare runs before each attempt
+     */
+    public void search(RecordedRequest step, Set<List<String>> tried, Runnable prepare) {
+        search(
+                step,
+                omissions(step).stream()
+                        .filter(omission -> omission.value().length() > 2
+                                && tried.add(List.of(step.path(), omission.name(), omission.value())))
+                        .toList(),
+                prepare);
+    }
+
     /** @param prepare runs before each attempt */
     private void search(RecordedRequest request, Runnable prepare) {
-        List<Omission> omissions = omissions(request);
+        search(request, omissions(request), prepare);
+    }
+
+    private void search(RecordedRequest request, List<Omission> omissions, Runnable prepare) {
         List<Omission> refused = omissions.stream()
                 .filter(omission -> isRefused(omission.request(), prepare))
                 .toList();
@@ -107,7 +126,7 @@ record CredentialSearch(ReplaySession session, SecretVariables variables) {
     }
 
     /** A server may close the connection when a request is incomplete. */
-    private Optional<TrialExchange> send(RecordedRequest request) {
+    public Optional<TrialExchange> send(RecordedRequest request) {
         try {
             return Optional.of(session.send(request));
         } catch (IllegalStateException noReply) {

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** A request with the keys that say how to read its reply, such as {@code ok} and {@code result}. */
-record DeclaredStep(RecordedRequest request, Map<String, Object> keys) {
+public record DeclaredStep(RecordedRequest request, Map<String, Object> keys) {
     /** How APIs that answer 200 to everything say that a request succeeded. */
     private static final Pattern ENVELOPE =
             Pattern.compile("(?i)/(success|ok|status|result|code|err(no|or|_?code))=(true|ok|success|0|200)");
@@ -19,7 +19,7 @@ record DeclaredStep(RecordedRequest request, Map<String, Object> keys) {
     private static final Pattern VARIABLE_SEGMENT = Pattern.compile("[^/]*[^A-Za-z/_.-][^/]*");
 
     /** A step that accepts replies like this one. */
-    static DeclaredStep of(RecordedRequest request, TrialExchange reply) {
+    public static DeclaredStep of(RecordedRequest request, TrialExchange reply) {
         DeclaredStep step = new DeclaredStep(request, Map.of());
         if (reply.status() / 100 == 3) {
             // A redirect to the login page must not acknowledge a write.
@@ -80,7 +80,7 @@ record DeclaredStep(RecordedRequest request, Map<String, Object> keys) {
         return keys.getOrDefault("result", "$").toString();
     }
 
-    boolean accepts(TrialExchange reply) {
+    public boolean accepts(TrialExchange reply) {
         return reply.meets(keys.getOrDefault("ok", "2xx").toString());
     }
 
@@ -103,7 +103,7 @@ record DeclaredStep(RecordedRequest request, Map<String, Object> keys) {
     }
 
     /** Its part of the declaration. */
-    Map<String, Object> declaration(Set<String> sharedHeaders) {
+    public Map<String, Object> declaration(Set<String> sharedHeaders) {
         // A body in the request's line loses the white space around it, and gets a default type.
         String body = request.body();
         boolean apart = !body.isEmpty()
@@ -126,7 +126,7 @@ record DeclaredStep(RecordedRequest request, Map<String, Object> keys) {
     }
 
     /** The headers that a declaration must state. */
-    Map<String, String> headers() {
+    public Map<String, String> headers() {
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         request.headers().forEach((name, value) -> headers.put(name, Captures.declared(value)));
         headers.remove("Cookie", "");

@@ -34,13 +34,16 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the requests of an HTTP archive, and holds only one entry in memory. It leaves out assets and failed requests. */
+/** Reads the requests of an HTTP archive, one entry at a time. It leaves out assets and failed requests. */
 final class HarFile {
     private static final long BYTES_MAX = 2L << 30;
     private static final int STRING_LENGTH_MAX = 64 << 20;
 
     /** A longer reply is not searched for the values of later requests. */
     private static final int REPLY_LENGTH_MAX = 4 << 20;
+
+    /** How much text of all replies is kept for a journey. */
+    private static final int KEPT_LENGTH_MAX = 32 << 20;
 
     private static final Pattern ASSET =
             Pattern.compile("image|font|css|script|wasm|audio|video|event-?s|websocket|manifest");
@@ -59,9 +62,13 @@ final class HarFile {
     /** The requests that cannot be sent again, each with the reason. */
     final List<String> leftOut = new ArrayList<>();
 
+    /** The requests with their literal values, and also the reads that found nothing. */
+    final List<RecordedExchange> exchanges = new ArrayList<>();
+
     private final Path file;
     private final ValueFlow flow;
     private final List<RecordedRequest> requests = new ArrayList<>();
+    private long keptLength;
 
     HarFile(Path file, Captures captures) {
         this.file = file;
@@ -165,11 +172,12 @@ final class HarFile {
         String method = entry.at("/request/method").asText();
         String url = entry.at("/request/url").asText();
         int status = entry.at("/response/status").asInt(200);
+        boolean missing = method.equals("GET") && (status == 404 || status == 410);
         boolean asset = ASSET.matcher(kind).find()
-                || (status == 304 && ASSET_URL.matcher(url).matches());
+                || ((status == 304 || missing) && ASSET_URL.matcher(url).matches());
         if (url.matches("(?s)(?!http)[\\w-]+:.*")
                 || status < 200
-                || status >= 400
+                || (status >= 400 && !missing)
                 || kind.startsWith("ping ")
                 || (method.equals("GET") && asset)) {
             return;
@@ -187,15 +195,25 @@ final class HarFile {
             leftOut.add(Secrets.mask(request + ", whose body was not stored"));
             return;
         }
-        // Browsers leave cookies out of the file by default.
-        requests.add(flow.link(request).withHeaders(all -> all.putIfAbsent("Cookie", "")));
         String reply = content.path("text").asText("");
         if (reply.length() > REPLY_LENGTH_MAX) {
             reply = "";
         } else if (isEncoded(content)) {
             reply = new String(bytes(reply), UTF_8);
         }
-        flow.remember(request, ReplyValue.in(TrialExchange.content(reply), pairs(entry.at("/response/headers"))));
+        List<Map.Entry<String, String>> replyHeaders = pairs(entry.at("/response/headers"));
+        keptLength += reply.length();
+        exchanges.add(new RecordedExchange(
+                request,
+                status == 304 ? 200 : status,
+                replyHeaders,
+                keptLength > KEPT_LENGTH_MAX ? "" : reply,
+                headers.getOrDefault("User-Agent", "Mozilla").startsWith("Mozilla")));
+        if (!missing) {
+            // Browsers leave cookies out of the file by default.
+            requests.add(flow.link(request).withHeaders(all -> all.putIfAbsent("Cookie", "")));
+            flow.remember(request, ReplyValue.in(TrialExchange.content(reply), replyHeaders));
+        }
     }
 
     /** Some tools give only the fields of a form. The header then gets the type of the body that is made from them. */

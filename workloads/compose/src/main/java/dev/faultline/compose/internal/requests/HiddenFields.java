@@ -16,9 +16,9 @@ import java.util.Optional;
  * @param earlier the requests that have been replayed
  * @param relinks whether a field that already refers to a reply gets the page as its source, as in a recording
  */
-record HiddenFields(ReplaySession session, List<RecordedRequest> earlier, boolean relinks) {
+public record HiddenFields(ReplaySession session, List<RecordedRequest> earlier, boolean relinks) {
 
-    RecordedRequest follow(RecordedRequest request) {
+    public RecordedRequest follow(RecordedRequest request) {
         if (!request.hasType(RecordedRequest.FORM) && !request.hasType("multipart/")) {
             return request;
         }

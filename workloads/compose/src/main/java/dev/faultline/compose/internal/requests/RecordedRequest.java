@@ -29,10 +29,10 @@ import java.util.stream.Stream;
  * @param line {@code METHOD TARGET [BODY]}
  * @param followsRedirects whether the command has curl's {@code -L}
  */
-record RecordedRequest(
+public record RecordedRequest(
         int number, String place, String origin, String line, Map<String, String> headers, boolean followsRedirects) {
-    static final String TYPE = "Content-Type";
-    static final String FORM = "application/x-www-form-urlencoded";
+    public static final String TYPE = "Content-Type";
+    public static final String FORM = "application/x-www-form-urlencoded";
     static final String JSON = "application/json";
 
     private static final Pattern URL =
@@ -48,7 +48,7 @@ record RecordedRequest(
             Pattern.compile("(?i)sec-.*|user-agent|accept-language|priority|cache-control|pragma|if-none-match"
                     + "|if-modified-since|referer|dnt|upgrade-insecure-requests|sentry-trace|baggage");
 
-    RecordedRequest {
+    public RecordedRequest {
         headers = Collections.unmodifiableMap(ignoringCase(headers));
     }
 
@@ -136,11 +136,11 @@ record RecordedRequest(
         return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
     }
 
-    String method() {
+    public String method() {
         return line.substring(0, line.indexOf(' '));
     }
 
-    String path() {
+    public String path() {
         return line.split("[ ?]", 3)[1];
     }
 
@@ -168,47 +168,47 @@ record RecordedRequest(
     }
 
     /** The position in the line at which the path and the query end. */
-    int targetEnd() {
+    public int targetEnd() {
         return (line + " ").indexOf(' ', method().length() + 1);
     }
 
-    String body() {
+    public String body() {
         return line.substring(Math.min(line.length(), targetEnd() + 1));
     }
 
-    boolean hasType(String type) {
+    public boolean hasType(String type) {
         return headers.getOrDefault(TYPE, "").contains(type);
     }
 
     /** Whether it seems to change nothing. Searches and GraphQL queries are often sent as a POST. */
-    boolean isQuery() {
+    public boolean isQuery() {
         return method().equals("GET")
                 || line.matches("(?s).*\"query\"\\s*:\\s*\"(\\s|\\\\n)*(query|\\{).*")
                 || (method().equals("POST")
                         && path().matches(".*[/.]_?(search|list|find|get|range|(?i:list|get)[A-Z]\\w*)"));
     }
 
-    boolean hasPassword() {
+    public boolean hasPassword() {
         return !isQuery() && RequestField.in(this).stream().anyMatch(RequestField::isPassword);
     }
 
     /** All that it sends. */
-    String text() {
+    public String text() {
         return line + "\n" + String.join("\n", headers.values());
     }
 
-    RecordedRequest withLine(String other) {
+    public RecordedRequest withLine(String other) {
         return new RecordedRequest(number, place, origin, other, headers, followsRedirects);
     }
 
-    RecordedRequest withHeaders(Consumer<Map<String, String>> change) {
+    public RecordedRequest withHeaders(Consumer<Map<String, String>> change) {
         Map<String, String> changed = ignoringCase(headers);
         change.accept(changed);
         return new RecordedRequest(number, place, origin, line, changed, followsRedirects);
     }
 
     /** Gives each field the text that the function returns for it. */
-    RecordedRequest withFields(Function<RequestField, String> change) {
+    public RecordedRequest withFields(Function<RequestField, String> change) {
         StringBuilder changed = new StringBuilder();
         int from = 0;
         for (RequestField field : RequestField.in(this)) {

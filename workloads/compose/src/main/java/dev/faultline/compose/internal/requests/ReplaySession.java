@@ -2,6 +2,7 @@ package dev.faultline.compose.internal.requests;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.faultline.checkers.internal.journey.JourneyRequest;
 import dev.faultline.clients.internal.http.TrialExchange;
 import dev.faultline.clients.internal.web.Cookies;
 import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
@@ -27,20 +28,23 @@ import java.util.stream.Collectors;
  * Sends requests to a node of Faultline's own copy of the stack, whatever host they named. It follows no redirect. It
  * keeps the cookies, and the latest reply to each request, from which references get their values.
  */
-final class ReplaySession {
+public final class ReplaySession {
     private static final Duration POLL = Duration.ofMillis(250);
     private static final long FIRST_VALUE = 7_300_000;
 
-    final Captures captures;
-    final Map<Integer, TrialExchange> replies = new HashMap<>();
+    public final Captures captures;
+    public final Map<Integer, TrialExchange> replies = new HashMap<>();
     final Node node;
-    final int port;
-    final Duration patience;
+    public final int port;
+    public final Duration patience;
 
     /** What {@code {value}} stands for. It is too long to occur in a reply by chance. */
-    long value = FIRST_VALUE;
+    public long value = FIRST_VALUE;
 
-    Cookies cookies = Cookies.NONE;
+    /** What {@code {fresh}} stands for. It stays below the numbers of a proof on the same stack. */
+    public int fresh = JourneyRequest.FIRST_JOURNEY - 100_000;
+
+    public Cookies cookies = Cookies.NONE;
 
     /** A client without a cookie jar ignores new cookies. Some servers set another one for each write. */
     boolean takesCookies = true;
@@ -48,10 +52,10 @@ final class ReplaySession {
     private final BooleanSupplier stopped;
 
     /** What the replies so far have given to later requests. */
-    record State(Cookies cookies, Map<Integer, TrialExchange> replies) {}
+    public record State(Cookies cookies, Map<Integer, TrialExchange> replies) {}
 
     /** @param patience how long a write may take to become visible */
-    ReplaySession(RequestFile file, Node node, Duration patience, BooleanSupplier stopped) {
+    public ReplaySession(RequestFile file, Node node, Duration patience, BooleanSupplier stopped) {
         this.captures = file.captures;
         this.node = node;
         this.port = file.entry().port();
@@ -60,11 +64,11 @@ final class ReplaySession {
     }
 
     /** A failure that ends the derivation: what happened, and the one thing to change. */
-    static IllegalStateException failure(String seen, String advice) {
+    public static IllegalStateException failure(String seen, String advice) {
         return new ReplayException(seen, advice);
     }
 
-    boolean await(Duration timeout, BooleanSupplier condition) {
+    public boolean await(Duration timeout, BooleanSupplier condition) {
         return Await.until(Clock.system(), timeout, POLL, condition);
     }
 
@@ -73,11 +77,11 @@ final class ReplaySession {
         return text.matches("\\d{1,18}") && Long.parseLong(text) >= FIRST_VALUE && Long.parseLong(text) <= value;
     }
 
-    State state() {
+    public State state() {
         return new State(cookies, Map.copyOf(replies));
     }
 
-    void restore(State earlier) {
+    public void restore(State earlier) {
         cookies = earlier.cookies();
         replies.putAll(earlier.replies());
     }
@@ -86,7 +90,7 @@ final class ReplaySession {
         return Objects.requireNonNull(replies.get(request.number()));
     }
 
-    TrialExchange send(RecordedRequest request) {
+    public TrialExchange send(RecordedRequest request) {
         try {
             return send(request, TimeoutScaling.seconds(15));
         } catch (IOException e) {
@@ -102,7 +106,7 @@ final class ReplaySession {
         }
     }
 
-    TrialExchange send(RecordedRequest request, Node to, Duration timeout, TimedOutConnectionHolder overdue)
+    public TrialExchange send(RecordedRequest request, Node to, Duration timeout, TimedOutConnectionHolder overdue)
             throws IOException {
         requireRunning();
         RecordedRequest filled = fill(request);
@@ -117,14 +121,16 @@ final class ReplaySession {
             }
         }
         for (ReplyValue found : ReplyValue.in(reply)) {
-            if (found.isToken() && !found.text().contains(Long.toString(value))) {
+            if (found.isToken()
+                    && !found.text().contains(Long.toString(value))
+                    && !found.text().contains(Integer.toString(fresh))) {
                 Secrets.addSetting(found.name(), found.text());
             }
         }
         return reply;
     }
 
-    void requireRunning() {
+    public void requireRunning() {
         if (stopped.getAsBoolean()) {
             throw new IllegalStateException("the command was interrupted");
         }
@@ -151,13 +157,14 @@ final class ReplaySession {
                 });
     }
 
-    static String local(String link) {
+    public static String local(String link) {
         return link.replaceFirst("^(\\w+:)?//[^/?]*", "");
     }
 
     /** A write and its fetch share an {@code {id}}, but not in a header, where it is an idempotency key. */
     private String fill(String text, UnaryOperator<String> escape, RecordedRequest request) {
         String filled = text.replace(Captures.VALUE, Long.toString(value))
+                .replace(Captures.FRESH, Integer.toString(fresh))
                 .replace(
                         Captures.ID,
                         new Invocation(value, 0, text.equals(Captures.ID) ? request.number() : -1, "add", null)
@@ -166,7 +173,7 @@ final class ReplaySession {
         for (Map.Entry<String, Captures.Source> used : captures.usedBy(text).entrySet()) {
             Optional<TrialExchange> source =
                     Optional.ofNullable(replies.get(used.getValue().request()));
-            String place = used.getValue().place();
+            String place = used.getValue().place().replace(Captures.FRESH, Integer.toString(fresh));
             String found = source.flatMap(reply -> reply.find(place))
                     .orElseThrow(() -> failure(
                             request + " needs " + place + " of an earlier reply, but "

@@ -19,16 +19,16 @@ import java.util.stream.Stream;
  * @param name that of its field, header or cookie
  * @param place as a declaration names it
  */
-record ReplyValue(String name, String place, String text) {
+public record ReplyValue(String name, String place, String text) {
     private static final String END_OF = "end of ";
     private static final int IDS_MAX = 3;
 
-    static List<ReplyValue> in(TrialExchange reply) {
+    public static List<ReplyValue> in(TrialExchange reply) {
         return in(reply.content(), reply.headers());
     }
 
     /** Those of the body come first, and of these the outer ones. */
-    static List<ReplyValue> in(JsonNode body, List<Map.Entry<String, String>> headers) {
+    public static List<ReplyValue> in(JsonNode body, List<Map.Entry<String, String>> headers) {
         List<ReplyValue> all = new ArrayList<>();
         collect(body, "", "", all);
         all.sort(Comparator.comparingInt(value -> value.steps().size()));
@@ -71,7 +71,7 @@ record ReplyValue(String name, String place, String text) {
                 .map(value -> new ReplyValue(name, element.tag() + " " + name, value));
     }
 
-    static boolean namesFormToken(String name) {
+    public static boolean namesFormToken(String name) {
         return name.matches("(?i)(?!.*param$).*([cx]srf|token|once|form.?key|form.?build.?id|viewstate).*");
     }
 
@@ -87,7 +87,7 @@ record ReplyValue(String name, String place, String text) {
                 .map(id -> new ReplyValue("id", END_OF + place, id));
     }
 
-    boolean isEndOfLink() {
+    public boolean isEndOfLink() {
         return place.startsWith(END_OF);
     }
 
@@ -103,25 +103,25 @@ record ReplyValue(String name, String place, String text) {
     }
 
     /** The names and indexes that lead to a value in the body. */
-    List<String> steps() {
+    public List<String> steps() {
         return Stream.of(place.split("/", -1))
                 .skip(1)
                 .map(step -> step.replace("~1", "/").replace("~0", "~"))
                 .toList();
     }
 
-    boolean isInBody() {
+    public boolean isInBody() {
         return place.startsWith("/") || place.equals("$");
     }
 
-    boolean isId() {
+    public boolean isId() {
         return (isInBody() || isEndOfLink())
                 && text.matches("\\S{1,200}")
                 && name.matches("(?i).*id|number|key|slug|pk|code|");
     }
 
     /** Whether it may be a credential. A cookie counts only if it protects forms, since the others are sent back anyway. */
-    boolean isToken() {
+    public boolean isToken() {
         return text.matches("(Bearer )?[!-~]{8,}")
                 && (place.startsWith("decoded cookie")
                         ? name.matches("(?i).*[cx]srf.*")

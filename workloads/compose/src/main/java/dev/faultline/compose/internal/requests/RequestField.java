@@ -14,14 +14,18 @@ import java.util.regex.Pattern;
  * @param text as it is sent, with its escapes
  * @param start its position in the request's line
  */
-record RequestField(Kind kind, String name, String text, int start) {
-    static final String UUID_FORM = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
+public record RequestField(Kind kind, String name, String text, int start) {
+    public static final String UUID_FORM = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
+    private static final int ENTRY_KEY_LENGTH_MAX = 11;
     private static final Pattern SEGMENT = Pattern.compile("([^/]*)/(?=([^/]+))");
     private static final Pattern PARAMETER = Pattern.compile("([^?&=]+)=([^&]*)");
     private static final Pattern PART = Pattern.compile("(?s); name=\"([^\"]*)\".*?\r?\n\r?\n(.*?)\r?\n--");
     private static final Pattern FILE_NAME = Pattern.compile("; (filename)=\"([^\"]*)\"");
     private static final Pattern NUMBER = Pattern.compile("\"([^\"\\\\]+)\"\\s*:[\\s\\[]*(\\d++)(?![.eE])");
+
+    private static final Pattern LIST = Pattern.compile("\"([^\"\\\\]+)\"\\s*:\\s*\\[([^\\[\\]{}\\\\]*+)]");
+    private static final Pattern ITEM = Pattern.compile("\"([^\"]*)\"|(?<=[\\s,\\[])(\\d++)(?![.eE])");
 
     /** A string with quotes in it, such as a GraphQL query or nested JSON, is no field, but the strings in it are. */
     private static final Pattern STRING =
@@ -32,7 +36,7 @@ record RequestField(Kind kind, String name, String text, int start) {
             Pattern.compile("\\b(\\w++)(?:\\\\\")?\\s*:\\s*\\\\\"([^\"\\\\]*)\\\\\"");
 
     /** In the order in which fields are tried as the one to vary. */
-    enum Kind {
+    public enum Kind {
         STRING,
         PARAMETER,
         NUMBER,
@@ -40,7 +44,7 @@ record RequestField(Kind kind, String name, String text, int start) {
     }
 
     /** The fields in the order of their positions. */
-    static List<RequestField> in(RecordedRequest request) {
+    public static List<RequestField> in(RecordedRequest request) {
         String line = request.line();
         int path = request.method().length() + 1;
         int query = path + request.path().length();
@@ -56,6 +60,7 @@ record RequestField(Kind kind, String name, String text, int start) {
             all.addAll(find(Kind.STRING, STRING, line, body, line.length()));
             all.addAll(find(Kind.STRING, INNER_STRING, line, body, line.length()));
             all.addAll(find(Kind.NUMBER, NUMBER, line, body, line.length()));
+            all.addAll(items(line, body));
         } else if (request.hasType(RecordedRequest.FORM)) {
             all.addAll(find(Kind.PARAMETER, PARAMETER, line, body, line.length()));
         } else if (request.hasType("multipart/")) {
@@ -88,21 +93,35 @@ record RequestField(Kind kind, String name, String text, int start) {
                 .toList();
     }
 
-    String decoded() {
+    /** The strings and numbers of JSON's lists, each under the name of its list. */
+    private static List<RequestField> items(String line, int from) {
+        return LIST.matcher(line)
+                .region(from, line.length())
+                .results()
+                .flatMap(list -> ITEM.matcher(line)
+                        .region(list.start(2) - 1, list.end(2))
+                        .results()
+                        .map(item -> item.group(1) == null
+                                ? new RequestField(Kind.NUMBER, list.group(1), item.group(2), item.start(2))
+                                : new RequestField(Kind.STRING, list.group(1), item.group(1), item.start(1))))
+                .toList();
+    }
+
+    public String decoded() {
         return kind == Kind.STRING ? text : Secret.decoded(text).orElse(text);
     }
 
-    boolean isLiteral() {
+    public boolean isLiteral() {
         return Captures.namesIn(text).isEmpty();
     }
 
     /** In a body, a plain {@code key} more likely names an entry of a key-value store. */
-    boolean isSecret() {
+    public boolean isSecret() {
         boolean namesEntry = kind != Kind.PARAMETER && name.matches("(?i)key(s|words?)?");
         return kind != Kind.SEGMENT && !namesEntry && !text.isEmpty() && isSecretName(name);
     }
 
-    boolean isPassword() {
+    public boolean isPassword() {
         return isSecret() && name.matches("(?i).*(pass|pwd).*");
     }
 
@@ -110,18 +129,32 @@ record RequestField(Kind kind, String name, String text, int start) {
      * Whether masking knows the name of this field or header, or its last word as the name of a header. So
      * {@code user[auth]} counts as {@code X-Auth} does, although a setting named {@code auth} is no secret.
      */
-    static boolean isSecretName(String name) {
+    public static boolean isSecretName(String name) {
         String[] words = Secret.decoded(name).orElse(name).split("[^\\p{Alnum}]+|(?<=[a-z])(?=[A-Z])");
         return Secret.isName(name) || (words.length > 0 && Secret.isName("X-" + words[words.length - 1]));
     }
 
     /** A page's token and an idempotency key have the names of secrets, but give no access. */
-    static boolean mayGiveAccess(String name) {
+    public static boolean mayGiveAccess(String name) {
         return isSecretName(name) && !name.matches("(?i).*(page|next|idempoten).*");
     }
 
+    /** For a field or a header. */
+    public static boolean isIdempotencyKey(String name) {
+        return name.matches("(?i).*(idempoten(?!t$).*|request-id)");
+    }
+
+    /** A short key may have to be unique, but a credential must stay as it is. */
+    public boolean isChangeable() {
+        return isLiteral()
+                && !isPassword()
+                && (!isSecret()
+                        || !mayGiveAccess(name)
+                        || (name.equals("key") && text.length() <= ENTRY_KEY_LENGTH_MAX));
+    }
+
     /** Whether it may be an ID that a server made, or a README's stand-in for one. */
-    boolean mayBeId() {
+    public boolean mayBeId() {
         return isLiteral()
                 && (kind == Kind.SEGMENT
                         ? text.matches("(?!v\\d+$).*\\d.*|[<{:].*|[A-Z_]+|.{15,}")

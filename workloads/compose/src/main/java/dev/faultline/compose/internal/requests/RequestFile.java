@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +33,9 @@ public final class RequestFile {
     private static final Pattern OWN_MACHINE =
             Pattern.compile("(.*\\.)?localhost|127(\\.\\d+){3}|0\\.0\\.0\\.0|\\[::1?]|host\\.docker\\.internal");
 
+    private static final String BEACON =
+            "(?i).*/_?(beacon|collect|track|analytics|telemetry|metrics|rum|heartbeat|keep-?alive|csp-report|socket\\.io)/?";
+
     /** A path that is read this often without a write in between is polled. */
     private static final int POLLS_MIN = 3;
 
@@ -40,11 +44,12 @@ public final class RequestFile {
     final List<RecordedRequest> requests = new ArrayList<>();
 
     /** A recording also has requests that the test does not need, and so may fail. */
-    final boolean isRecording;
+    public final boolean isRecording;
 
     /** The numbers of the requests that {@code --write} names. */
     final NavigableSet<Integer> chosen = new TreeSet<>();
 
+    private final List<RecordedExchange> journey = new ArrayList<>();
     private final Set<String> polled = new HashSet<>();
     private final Set<String> leftOut = new LinkedHashSet<>();
     private final Endpoint entry;
@@ -88,8 +93,14 @@ public final class RequestFile {
         } catch (IOException e) {
             throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
         }
+        journey.forEach(exchange -> SecretVariables.mask(exchange.request()));
         all.forEach(SecretVariables::mask);
         entry = entry(file, write, all, endpoints);
+        journey.removeIf(exchange -> !endpoint(exchange.request(), endpoints).equals(Optional.of(entry))
+                || exchange.request().method().matches("HEAD|OPTIONS")
+                || isLogout(exchange.request())
+                || (isRecording && exchange.request().path().matches(BEACON))
+                || exchange.request().mayConcealSecret());
         keep(file, all, endpoints);
     }
 
@@ -169,7 +180,7 @@ public final class RequestFile {
                 : name;
     }
 
-    boolean isPoll(RecordedRequest read) {
+    public boolean isPoll(RecordedRequest read) {
         return polled.contains(read.path());
     }
 
@@ -180,6 +191,29 @@ public final class RequestFile {
                 .allMatch(write -> Resource.of(write).closenessOf(read) == Resource.Closeness.OTHER);
     }
 
+    private static boolean isLogout(RecordedRequest request) {
+        return request.path().matches("(?i).*(log|sign).?out/?");
+    }
+
+    /** The requests that a journey may have. Unlike those for the workload {@code set}, they include the deletions. */
+    public List<RecordedExchange> journey() {
+        return List.copyOf(journey);
+    }
+
+    /** Whether it has several writes, apart from logins and registrations. */
+    public boolean hasJourney() {
+        return journey.stream()
+                        .map(RecordedExchange::request)
+                        .filter(request -> !request.isQuery() && !request.hasPassword())
+                        .count()
+                > 1;
+    }
+
+    /** Whether {@code --write} was given. */
+    public boolean hasChosenWrite() {
+        return !chosen.isEmpty();
+    }
+
     private void keep(Path file, List<RecordedRequest> all, List<Endpoint> endpoints) {
         Map<String, Integer> reads = new HashMap<>();
         for (RecordedRequest request : all) {
@@ -187,8 +221,10 @@ public final class RequestFile {
             if (!target.equals(Optional.of(entry))) {
                 leftOut.add("the requests to " + request.origin() + ", which is not "
                         + (target.isEmpty() ? "a plain HTTP port of this stack" : "where the write goes"));
-            } else if (request.method().equals("DELETE") || request.path().matches("(?i).*(log|sign).?out/?")) {
-                leftOut.add(request + ", which would undo the others");
+            } else if (request.method().equals("DELETE") || isLogout(request)) {
+                if (isLogout(request) || !hasJourney()) {
+                    leftOut.add(request + ", which would undo the others");
+                }
             } else if (request.mayConcealSecret()) {
                 leftOut.add(request + ", whose binary body may have a secret; send text instead");
             } else if (!request.method().matches("HEAD|OPTIONS")) {
@@ -216,13 +252,24 @@ public final class RequestFile {
         HarFile har = new HarFile(file, captures);
         List<RecordedRequest> all = har.read(text);
         leftOut.addAll(har.leftOut);
+        journey.addAll(har.exchanges);
         return all;
     }
 
     private List<RecordedRequest> commands(String text, Path file) {
-        ShellScript script = new ShellScript(text, file, variables, captures);
+        ShellScript script = new ShellScript(text, file, variables, captures, () -> Captures.ID);
         List<RecordedRequest> all = script.read();
         script.skipped().ifPresent(leftOut::add);
+        // The steps of a journey may name several things by their UUIDs.
+        AtomicInteger uuids = new AtomicInteger();
+        new ShellScript(
+                        text,
+                        file,
+                        variables,
+                        captures,
+                        () -> "%08x-0000-4000-8000-000000000000".formatted(uuids.incrementAndGet()))
+                .read()
+                .forEach(request -> journey.add(new RecordedExchange(request, 0, List.of(), "", false)));
         return all;
     }
 

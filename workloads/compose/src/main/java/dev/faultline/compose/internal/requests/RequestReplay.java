@@ -13,10 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Sends the user's requests once, in their order. Copied requests carry the tokens and IDs of another stack, and
@@ -24,8 +21,7 @@ import java.util.stream.Stream;
  * a change that works is applied to the later requests too. Afterwards each working request refers to the replies that
  * its values come from, whichever write is tested.
  */
-final class RequestReplay {
-    private static final int REPAIRS_MAX = 30;
+public final class RequestReplay {
     private static final int REDIRECTS_MAX = 5;
 
     /** The requests that succeeded, as they were sent. */
@@ -120,7 +116,7 @@ final class RequestReplay {
                 : (reply.status() == 302 || reply.status() == 303) && !(loggedIn && asksForLogin(reply));
     }
 
-    static boolean asksForLogin(TrialExchange reply) {
+    public static boolean asksForLogin(TrialExchange reply) {
         return reply.meets("3xx header Location matches (?i)(log|sign).?in");
     }
 
@@ -133,14 +129,15 @@ final class RequestReplay {
         if (isComplete(request, first)) {
             return;
         }
-        Optional<RecordedRequest> moved = moved(request, first);
+        Optional<RecordedRequest> moved = RequestRepairs.moved(request, first);
         if (moved.isPresent() && redirects < REDIRECTS_MAX) {
             left.set(0, moved.get());
             replay(moved.get(), patient, redirects + 1);
             return;
         }
-        for (UnaryOperator<RecordedRequest> repair :
-                succeeded(first) ? List.<UnaryOperator<RecordedRequest>>of() : repairs(request, first)) {
+        for (UnaryOperator<RecordedRequest> repair : succeeded(first)
+                ? List.<UnaryOperator<RecordedRequest>>of()
+                : new RequestRepairs(session, working).of(request, first)) {
             if (succeeded(session.send(repair.apply(request)))) {
                 left.replaceAll(repair);
                 return;
@@ -152,29 +149,6 @@ final class RequestReplay {
         if (!late && !succeeded(first)) {
             throw refusal(request, first);
         }
-    }
-
-    /**
-     * The request that {@code curl -L} would repeat at another path of this server. The client of a run follows no
-     * redirect, so it must go there at once. A target that depends on a reply has no fixed replacement.
-     */
-    private static Optional<RecordedRequest> moved(RecordedRequest request, TrialExchange reply) {
-        boolean repeats = reply.status() == 307
-                || reply.status() == 308
-                || (reply.status() == 301 && request.method().equals("GET"));
-        if (!request.followsRedirects()
-                || !repeats
-                || asksForLogin(reply)
-                || !Captures.namesIn(request.line().substring(0, request.targetEnd()))
-                        .isEmpty()) {
-            return Optional.empty();
-        }
-        return reply.find("header Location")
-                .map(link -> link.replaceFirst(
-                        "^http://" + Pattern.quote(request.headers().getOrDefault("Host", "")) + "(?=/)", ""))
-                .filter(link -> link.matches("/(?!/)[^\\s#]*"))
-                .map(target -> request.withLine(
-                        request.method() + " " + target + request.line().substring(request.targetEnd())));
     }
 
     private boolean isAnswered(RecordedRequest request) {
@@ -206,69 +180,5 @@ final class RequestReplay {
             default -> "make this request succeed on a stack with empty volumes";
         };
         return ReplaySession.failure(request.place() + ": " + reply, advice);
-    }
-
-    private List<UnaryOperator<RecordedRequest>> repairs(RecordedRequest request, TrialExchange refusal) {
-        List<UnaryOperator<RecordedRequest>> tokens = new ArrayList<>();
-        List<UnaryOperator<RecordedRequest>> ids = new ArrayList<>();
-        refusal.find("header Location")
-                .map(link -> ReplaySession.local(link).replaceFirst("\\?.*", ""))
-                .filter(path -> refusal.status() / 100 == 3
-                        && path.endsWith("/") != request.path().endsWith("/"))
-                .ifPresent(path -> ids.add(other -> other.path().equals(request.path())
-                        ? other.withLine(other.line()
-                                .replaceFirst("^(\\S+ [^? ]*?)/?(?=[? ]|$)", path.endsWith("/") ? "$1/" : "$1"))
-                        : other));
-        for (int i = working.size() - 1; i >= 0; i--) {
-            RecordedRequest source = working.get(i);
-            for (ReplyValue value : ReplyValue.in(session.reply(source))) {
-                Supplier<String> reference = () -> session.captures.add(source.number(), value.name(), value.place());
-                if (value.isToken()) {
-                    tokens.addAll(withToken(request, value, reference));
-                }
-                RequestField.in(request).stream()
-                        .filter(field -> field.mayBeId()
-                                && value.isId()
-                                && !source.isQuery()
-                                && value.steps().size() <= 3)
-                        .forEach(field -> ids.add(other -> other.withFields(one ->
-                                one.name().equals(field.name()) && one.text().equals(field.text())
-                                        ? reference.get()
-                                        : one.text())));
-                if (value.name().equalsIgnoreCase("Location")
-                        && !source.isQuery()
-                        && request.line().startsWith("GET " + source.path() + "/")) {
-                    ids.add(other -> other.equals(request) ? other.withLine("GET " + reference.get()) : other);
-                }
-            }
-        }
-        return Stream.concat(tokens.stream().limit(REPAIRS_MAX), ids.stream().limit(REPAIRS_MAX))
-                .toList();
-    }
-
-    /** Puts the token where the request has a fixed one, or else into a new header. */
-    private static List<UnaryOperator<RecordedRequest>> withToken(
-            RecordedRequest request, ReplyValue token, Supplier<String> reference) {
-        List<UnaryOperator<RecordedRequest>> repairs = new ArrayList<>();
-        request.headers().forEach((name, old) -> {
-            if (RequestField.mayGiveAccess(name)
-                    && !name.equalsIgnoreCase("Cookie")
-                    && Captures.namesIn(old).isEmpty()) {
-                repairs.add(other -> other.withHeaders(
-                        all -> all.replace(name, old, old.replaceFirst("^([A-Za-z]+ )?.*", "$1") + reference.get())));
-            }
-        });
-        RequestField.in(request).stream()
-                .filter(field ->
-                        field.isLiteral() && field.isSecret() && field.name().equals(token.name()))
-                .forEach(field -> repairs.add(other -> other.replace(field.text(), reference.get())));
-        if (!request.headers().containsKey("Authorization") && !request.hasPassword()) {
-            for (String scheme : List.of("Bearer ", "Token ", "")) {
-                repairs.add(other -> other.hasPassword()
-                        ? other
-                        : other.withHeaders(all -> all.putIfAbsent("Authorization", scheme + reference.get())));
-            }
-        }
-        return repairs;
     }
 }

@@ -10,7 +10,7 @@ import java.util.Locale;
  *
  * @param nouns the path's segments in the singular, without IDs, extensions and final verbs
  */
-record Resource(List<String> nouns) {
+public record Resource(List<String> nouns) {
     private static final String VERB =
             "new|create|add|save|store|submit|edit|update|index|list|all|search|show|view|get";
 
@@ -21,7 +21,7 @@ record Resource(List<String> nouns) {
         SAME
     }
 
-    static Resource of(RecordedRequest request) {
+    public static Resource of(RecordedRequest request) {
         List<String> nouns = new ArrayList<>();
         for (String segment : request.path().toLowerCase(Locale.ROOT).split("/", -1)) {
             String word = segment.replaceFirst("\\.[a-z]{2,4}$", "");
@@ -35,11 +35,12 @@ record Resource(List<String> nouns) {
         return new Resource(nouns.stream().map(Resource::singular).toList());
     }
 
-    private static String singular(String noun) {
+    public static String singular(String noun) {
         return noun.replaceFirst("ies$", "y").replaceFirst("e?s?$", "");
     }
 
-    private String last() {
+    /** Empty if the path has no noun. */
+    public String last() {
         return nouns.isEmpty() ? "" : nouns.get(nouns.size() - 1);
     }
 

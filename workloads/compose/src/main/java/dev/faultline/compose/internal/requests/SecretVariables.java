@@ -63,17 +63,17 @@ public final class SecretVariables {
         Secrets.add(Secret.of(name, value));
     }
 
-    boolean isCredential(String name, String value) {
+    public boolean isCredential(String name, String value) {
         return credentials.contains(Map.entry(name, value));
     }
 
     /** A header's value without a scheme such as {@code Bearer}. */
-    static String token(String header) {
+    public static String token(String header) {
         return header.replaceFirst("^[A-Za-z]+ +", "");
     }
 
     /** Replaces each secret, and each long value from the environment, with a variable. */
-    RecordedRequest hide(RecordedRequest request) {
+    public RecordedRequest hide(RecordedRequest request) {
         return request.withFields(field -> hide(field.name(), field.text(), field.isSecret()))
                 .withHeaders(all -> all.replaceAll((name, value) -> {
                     String token = token(value);
@@ -82,7 +82,7 @@ public final class SecretVariables {
                 }));
     }
 
-    String hide(String field, String value, boolean secret) {
+    public String hide(String field, String value, boolean secret) {
         if ((secret || isCredential(field, value))
                 && !value.isEmpty()
                 && Captures.namesIn(value).isEmpty()) {
@@ -132,7 +132,7 @@ public final class SecretVariables {
     }
 
     /** The text as a Compose file must have it. */
-    static String escaped(String text) {
+    public static String escaped(String text) {
         return text.replaceAll("\\$(?![.\\[])", "\\$\\$").replace(DOLLAR, "$");
     }
 

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,10 @@ final class ShellScript {
     private final Path file;
     private final SecretVariables environment;
     private final Captures captures;
+
+    /** What each {@code $(uuidgen)} gives. */
+    private final Supplier<String> uuids;
+
     private final Map<String, String> variables = new HashMap<>();
 
     /** Why a variable has no known value, which matters only if a request uses it. */
@@ -63,7 +68,7 @@ final class ShellScript {
     /** @param commands the words of each command */
     private record Pipeline(List<List<String>> commands, Optional<String> document) {}
 
-    ShellScript(String text, Path file, SecretVariables environment, Captures captures) {
+    ShellScript(String text, Path file, SecretVariables environment, Captures captures, Supplier<String> uuids) {
         this.text = text.replaceAll("\r\n?", "\n");
         this.lineBreaks = Pattern.compile("\n")
                 .matcher(this.text)
@@ -73,6 +78,7 @@ final class ShellScript {
         this.file = file;
         this.environment = environment;
         this.captures = captures;
+        this.uuids = uuids;
     }
 
     /** The one place that says what to do about anything that this class cannot read. */
@@ -276,7 +282,7 @@ final class ShellScript {
 
     private String expansionOrCharacter() {
         if (take("\\$\\(uuidgen\\)")) {
-            return Captures.ID;
+            return uuids.get();
         } else if (take("\\$\\(\\s*")) {
             return substitution();
         } else if (take("\\$([A-Za-z_]\\w*)") || take("\\$\\{(\\w+)}")) {

@@ -21,7 +21,6 @@ record WriteVariation(RecordedRequest write, Kind kind, String carrier, Map<Stri
     static final String PREFIX = "faultline-";
 
     private static final int FIELDS_MAX = 6;
-    private static final int ENTRY_KEY_LENGTH_MAX = 11;
     private static final String FREE_TEXT =
             "(?i).*(title|name|text|body|content|message|description|subject|note|comment|summary|value|label).*";
     private static final String IDENTIFIER =
@@ -35,11 +34,11 @@ record WriteVariation(RecordedRequest write, Kind kind, String carrier, Map<Stri
 
     /** A value comes before an ID, because it also identifies the row of a write that got no reply. */
     static List<WriteVariation> all(RecordedRequest write, TrialExchange reply) {
-        Predicate<RequestField> unique = field -> mayBeUnique(field) && isChangeable(field);
+        Predicate<RequestField> unique = field -> mayBeUnique(field) && field.isChangeable();
         Stream<WriteVariation> byId = ReplyValue.idsIn(reply).stream()
                 .sorted(Comparator.comparing(id -> !id.name().matches("(?i)_?id")))
                 .flatMap(id -> Stream.of(
-                                field -> isIdempotencyKey(field.name()) && field.isLiteral(),
+                                field -> RequestField.isIdempotencyKey(field.name()) && field.isLiteral(),
                                 unique.and(WriteVariation::isUuid),
                                 (Predicate<RequestField>) field -> isUuid(field) && mayBeUnique(field))
                         .map(changed -> vary(write, Kind.ID, id.place(), changed)));
@@ -51,7 +50,7 @@ record WriteVariation(RecordedRequest write, Kind kind, String carrier, Map<Stri
         int pathEnd = write.method().length() + 1 + write.path().length();
         Predicate<RequestField> inPath = field -> field.kind() == RequestField.Kind.SEGMENT;
         Predicate<RequestField> endsPath = field -> field.start() + field.text().length() == pathEnd;
-        Predicate<RequestField> changeable = WriteVariation::isChangeable;
+        Predicate<RequestField> changeable = RequestField::isChangeable;
         Predicate<RequestField> last = changeable.and(endsPath);
         Predicate<RequestField> unique = changeable.and(WriteVariation::mayBeUnique);
         // Only a trial tells a UUID in order_key from one in api_key.
@@ -89,26 +88,14 @@ record WriteVariation(RecordedRequest write, Kind kind, String carrier, Map<Stri
         return field.text().matches(RequestField.UUID_FORM);
     }
 
-    private static boolean isIdempotencyKey(String name) {
-        return name.matches("(?i).*(idempoten(?!t$).*|request-id)");
-    }
-
-    /** A short key may have to be unique, but a credential must stay as it is. */
-    private static boolean isChangeable(RequestField field) {
-        return field.isLiteral()
-                && !field.isPassword()
-                && (!field.isSecret()
-                        || !RequestField.mayGiveAccess(field.name())
-                        || (field.name().equals("key") && field.text().length() <= ENTRY_KEY_LENGTH_MAX));
-    }
-
     private static WriteVariation vary(
             RecordedRequest write, Kind kind, String carrier, Predicate<RequestField> changed) {
         Map<String, String> replaced = new HashMap<>();
         RecordedRequest varied = write.withFields(field -> changed.test(field)
                         ? replaced.computeIfAbsent(field.text(), old -> kind == Kind.ID ? Captures.ID : marked(field))
                         : field.text())
-                .withHeaders(all -> all.replaceAll((name, value) -> isIdempotencyKey(name) ? Captures.ID : value));
+                .withHeaders(all ->
+                        all.replaceAll((name, value) -> RequestField.isIdempotencyKey(name) ? Captures.ID : value));
         return new WriteVariation(varied, kind, carrier, replaced);
     }
 

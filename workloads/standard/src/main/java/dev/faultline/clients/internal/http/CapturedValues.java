@@ -85,6 +85,17 @@ record CapturedValues(Map<String, Source> places) {
         return names;
     }
 
+    /** The same captures, with a number in place of a placeholder by which a selector finds its row. */
+    CapturedValues filled(String placeholder, int number) {
+        String wanted = "{" + placeholder + "}";
+        Map<String, Source> filled = new LinkedHashMap<>(places);
+        filled.replaceAll((name, source) -> source.place.text().contains(wanted)
+                ? new Source(
+                        ReplySelector.of(source.place.text().replace(wanted, Integer.toString(number))), source.prefix)
+                : source);
+        return new CapturedValues(filled);
+    }
+
     boolean hasServerId() {
         return places.containsKey(SERVER_ID);
     }

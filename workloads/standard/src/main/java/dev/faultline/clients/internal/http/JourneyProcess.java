@@ -191,7 +191,7 @@ record JourneyProcess(
     /** Returns why a value is missing, or nothing. */
     private String capture(int replay, Step step, Reply reply) {
         try {
-            step.captures().from(reply).forEach((name, value) -> {
+            step.captures().filled(JourneyDeclaration.FRESH, replay).from(reply).forEach((name, value) -> {
                 Capture capture = new Capture(step.outline().number(), name);
                 boolean credential = step.outline().kind() == Kind.LOGIN
                         && value.toString().length() >= 20

@@ -139,10 +139,12 @@ record RequestTemplate(
         return template;
     }
 
+    /** A list of values repeats its field. */
     private static String form(DeclarationNode fields) {
         return fields.entries().stream()
-                .map(field ->
-                        PlaceholderTemplate.formField(field.name()) + "=" + PlaceholderTemplate.formField(field.text()))
+                .flatMap(field -> field.each().stream()
+                        .map(value -> PlaceholderTemplate.formField(field.name()) + "="
+                                + PlaceholderTemplate.formField(value.text())))
                 .collect(Collectors.joining("&"));
     }
 

@@ -1,0 +1,55 @@
+package dev.faultline.compose.internal.journey;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.net.URLDecoder;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Forms with single-use tokens, each of which redirects to the list of all notes. Only that list's links have a note's ID. */
+final class ListPagesApplication extends LoopbackApplication {
+    private final String session = "sid=" + UUID.randomUUID();
+    private final Set<String> tokens = new HashSet<>();
+    private final Map<Integer, String> notes = new TreeMap<>();
+    private int lastId;
+
+    @Override
+    Answer answer(String request, String body, HttpExchange exchange) {
+        String form = URLDecoder.decode(body, UTF_8);
+        if (request.startsWith("POST") && !tokens.remove(form.replaceFirst("(?s).*csrf=([^&]*).*", "$1"))) {
+            return new Answer(422, "<p>The form has expired");
+        } else if (request.equals("POST /login") && form.contains("user=ann&password=" + PASSWORD)) {
+            exchange.getResponseHeaders().add("Set-Cookie", session);
+            return new Answer(302, "/notes");
+        } else if (request.endsWith(" /login")) {
+            return page("");
+        } else if (!session.equals(exchange.getRequestHeaders().getFirst("Cookie"))) {
+            return new Answer(302, "/login");
+        } else if (request.equals("GET /notes")) {
+            return page(notes.entrySet().stream()
+                    .map(note -> "<tr><td>%2$s<td><a href=/notes/%1$d>Open</a><form action=/notes/%1$d/close></form>"
+                            .formatted(note.getKey(), note.getValue()))
+                    .collect(Collectors.joining("", "<table>", "</table>")));
+        } else if (!request.matches("POST /notes(/\\d+(/close)?)?")) {
+            return new Answer(404, "");
+        }
+        int id = request.equals("POST /notes") ? ++lastId : Integer.parseInt(request.replaceAll("\\D", ""));
+        notes.put(
+                id,
+                request.endsWith("/close")
+                        ? notes.get(id) + " (closed)"
+                        : form.replaceFirst(".*title=([^&]*).*", "$1"));
+        return new Answer(302, "/notes");
+    }
+
+    private Answer page(String content) {
+        String token = UUID.randomUUID().toString();
+        tokens.add(token);
+        return new Answer(200, "<html><form><input type=hidden name=csrf value=" + token + "></form>" + content);
+    }
+}
