@@ -2,7 +2,7 @@
 #
 #   DEFECT        Step  What goes wrong                                                             Seen at step
 #   taken-name    4     The name is claimed in a write of its own, and stays taken without a note.  5
-#   lost-job      4     A restart does not resume the job that writes the preview.                  7
+#   lost-job      4     A restart does not resume the job that writes the preview.                  6 or 7
 #   blind-retry   8     After a close, the comment is inserted again.                               9
 #   split-rename  10    The index of names is a second write, which a repeated rename skips.        11
 #   double-count  16    Two racing deletes both lower the folder's count.                           18
