@@ -40,7 +40,6 @@ public record CallPointBlock(ReportInput run) {
 
     private void drawFinding(Html html, CallPointsRecord search, Suspect guilty) {
         CallComparison calls = CallComparison.of(search, guilty);
-        List<String> lanes = CallDiagram.lanesOf(Stream.concat(calls.healthy().stream(), calls.faulty().stream()));
         html.open("section", "id", "guilty-call", "class", "doc").leaf("h2", "The guilty call: " + guilty.trap());
         GuiltyCallSentence.of(calls)
                 .ifPresent(sentence -> html.leaf("p", "What happened: " + sentence + ".", "class", "happened"));
@@ -49,13 +48,20 @@ public record CallPointBlock(ReportInput run) {
                 .leaf(
                         "code",
                         RegressionTestPrinter.print(guilty.trap(), run.test().workload(), run.launch()))
-                .close()
-                .open("div", "class", "call-pair");
+                .close();
+        drawBoth(html, calls);
+        html.close();
+    }
+
+    /** Draws the calls with the fault beside the healthy ones. */
+    static void drawBoth(Html html, CallComparison calls) {
+        List<String> lanes = CallDiagram.lanesOf(Stream.concat(calls.healthy().stream(), calls.faulty().stream()));
+        html.open("div", "class", "call-pair");
         new CallDiagram(lanes, calls.faulty(), calls.extra(), "extra")
                 .draw(html, "With the fault alone; + marks messages that only this run has");
         new CallDiagram(lanes, calls.healthy(), calls.missing(), "missed")
                 .draw(html, "Healthy; − marks messages that were not seen with the fault");
-        html.close().close();
+        html.close();
     }
 
     /** The traps that are known to cause the violation, each with its proof, as the first steps of the diagnosis. */
@@ -153,7 +159,7 @@ public record CallPointBlock(ReportInput run) {
         } else {
             table.cell(
                     trial.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    trial.outcome() == Outcome.PASSED ? "good" : "q");
+                    trial.outcome() == Outcome.PASSED ? "good" : trial.outcome() == Outcome.ENDS_WRONG ? "bad strong" : "q");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.page;
 
+import dev.faultline.harness.report.fault.JourneyBlock;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.alert.AlertBlock;
 import dev.faultline.harness.report.chart.FaultSpan;
@@ -84,7 +85,10 @@ public final class Page {
         openPane("why", "Why");
         CallPointBlock calls = new CallPointBlock(run);
         html.add(new Block("guilty-call", "The guilty call", calls::drawFinding).draw());
-        html.add(new Block("why", "Why", new WhyBlock(run, why, faults)::draw).draw())
+        JourneyBlock journey = new JourneyBlock(run);
+        html.add(new Block("stories", "The journey’s findings", journey::drawStories).draw())
+                .add(new Block("why", "Why", new WhyBlock(run, why, faults)::draw).draw())
+                .add(new Block("journey", "The journey’s steps", journey::drawSteps).draw())
                 .add(new Block("call-points", "Call points", calls::drawTrials).draw())
                 .close();
         evidencePanes(faultBlocks(), metricBlocks());

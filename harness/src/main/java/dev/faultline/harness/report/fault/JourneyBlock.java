@@ -1,0 +1,210 @@
+package dev.faultline.harness.report.fault;
+
+import dev.faultline.harness.store.internal.CallComparison;
+import dev.faultline.harness.store.internal.CallPointsRecord;
+import java.util.Comparator;
+import dev.faultline.harness.report.Figures;
+import dev.faultline.checkers.history.History;
+import dev.faultline.harness.report.Html;
+import java.io.IOException;
+import dev.faultline.checkers.internal.journey.JourneyAnalysis;
+import dev.faultline.harness.store.internal.JourneyCallsRecord;
+import dev.faultline.checkers.internal.journey.JourneyChecker;
+import dev.faultline.checkers.internal.journey.JourneyFinding;
+import dev.faultline.checkers.internal.journey.JourneyOutline;
+import dev.faultline.checkers.internal.journey.JourneyReply;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.faultline.harness.store.internal.RegressionTestPrinter;
+import dev.faultline.harness.report.stored.ReportInput;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.report.Shown;
+import java.util.stream.Stream;
+import dev.faultline.harness.store.internal.Symptoms;
+import dev.faultline.checkers.internal.journey.TrialAssessment;
+import java.io.UncheckedIOException;
+import dev.faultline.harness.report.parts.VerdictProse;
+import dev.faultline.checkers.internal.journey.ExpectedReply.Difference;
+import dev.faultline.checkers.internal.journey.JourneyOutline.Kind;
+import dev.faultline.checkers.internal.journey.JourneyOutline.Step;
+import dev.faultline.checkers.internal.journey.JourneyReplay.Exchange;
+import dev.faultline.checkers.internal.journey.TrialAssessment.State;
+import dev.faultline.harness.report.parts.Table;
+
+/** What the replays of a journey have shown: the story of each finding, and a table of steps by effects. */
+public final class JourneyBlock {
+    private static final int STORIES_MAX = 20;
+    private static final int FIELDS_MAX = 12;
+    private static final int CHARS_MAX = 300;
+
+    private final ReportInput run;
+    private final RunFolder folder;
+    private @Nullable JourneyAnalysis analysis;
+
+    public JourneyBlock(ReportInput run) {
+        this.run = run;
+        folder = new RunFolder(Path.of(run.path()));
+    }
+
+    /** Empty for a run of another workload. */
+    private Optional<JourneyAnalysis> analysis() {
+        if (analysis == null && run.test().workload().equals(JourneyChecker.NAME) && CallPointsRecord.isIn(folder)) {
+            try {
+                analysis = JourneyAnalysis.of(History.read(folder.history())).orElse(null);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return Optional.ofNullable(analysis);
+    }
+
+    /** Draws the findings, and then the wrong replies that stayed unproved. */
+    public void drawStories(Html html) {
+        analysis().ifPresent(journey -> journey.alarms().stream()
+                .filter(alarm -> alarm.proved() || !run.valid())
+                .sorted(Comparator.comparing(alarm -> !alarm.proved()))
+                .limit(STORIES_MAX)
+                .forEach(alarm -> drawStory(html, journey, alarm)));
+    }
+
+    private void drawStory(Html html, JourneyAnalysis journey, JourneyFinding finding) {
+        TrialAssessment example = finding.example();
+        html.open("section", "class", "doc story")
+                .leaf("h2", (finding.proved() ? "" : "Not proved: ") + VerdictProse.sentence(finding.sentence()))
+                .open("div", "class", "call-pair")
+                .open("ol", "class", "steps");
+        JourneyOutline outline = journey.outline();
+        for (int position : outline.positions()) {
+            boolean told = position <= example.position() && (!outline.isClosing(position) || position == example.position());
+            if (told && !example.trial().at(position).isEmpty()) {
+                drawStep(html, outline, example, position);
+            }
+        }
+        html.close().open("div");
+        drawReplies(html, example);
+        html.open("p", "class", "q")
+                .text(Figures.count(finding.alarms().size(), "trial", "trials") + " ended like this. This test repeats one: ")
+                .leaf("code", RegressionTestPrinter.printForStep(finding.trap(), finding.subject().number(), run.launch()))
+                .close()
+                .open("p", "class", "q")
+                .text("Its symptom for known is ")
+                .leaf("code", Symptoms.quoted(JourneyChecker.NAME + ": " + finding.symptom()))
+                .close()
+                .close()
+                .close();
+        drawCalls(html, finding.subject(), example);
+        html.close();
+    }
+
+    private static void drawStep(Html html, JourneyOutline outline, TrialAssessment trial, int position) {
+        Step step = outline.at(position);
+        boolean faulted = position == trial.trial().subject();
+        boolean wrong = position == trial.position();
+        List<String> replies = trial.trial().at(position).stream()
+                .map(Exchange::reply)
+                .map(JourneyReply::signature)
+                .toList();
+        html.open("li", "value", Integer.toString(step.number()), "class", faulted ? "faulted" : wrong ? "wrong" : "")
+                .leaf("code", Shown.cut(step.request(), CHARS_MAX))
+                .leaf("span", (outline.isClosing(position) ? "again at the end: " : "") + replies.get(replies.size() - 1));
+        if (faulted) {
+            String copies = trial.trial().trap().startsWith("race ") ? "The two copies got " : "The client got ";
+            html.leaf("em", "Fault: " + trial.trial().trap() + ". " + copies + String.join(", then ", replies) + ".");
+        } else if (wrong) {
+            html.leaf("em", "This reply is wrong.");
+        }
+        html.close();
+    }
+
+    private static void drawReplies(Html html, TrialAssessment trial) {
+        Table table = new Table(html, "narrow replies", List.of("field of the reply", "healthy", "after the fault"));
+        for (Difference difference : trial.differences().stream().limit(FIELDS_MAX).toList()) {
+            table.row()
+                    .cell(Shown.cut(difference.field(), CHARS_MAX), "m")
+                    .cell(Shown.cut(difference.expected(), CHARS_MAX), "m")
+                    .cell(Shown.cut(difference.actual(), CHARS_MAX), "m bad");
+        }
+        table.close();
+        int more = trial.differences().size() - FIELDS_MAX;
+        if (more > 0) {
+            html.leaf("p", Figures.count(more, "more field differs", "more fields differ") + ".", "class", "q small");
+        }
+        List<Exchange> attempts = trial.trial().at(trial.position());
+        JourneyReply last = attempts.get(attempts.size() - 1).reply();
+        if (!last.isAnswered()) {
+            html.leaf("p", "The error was: " + Shown.cut(last.problem(), CHARS_MAX), "class", "q small");
+        }
+    }
+
+    private void drawCalls(Html html, Step subject, TrialAssessment trial) {
+        List<CallPointsRecord.Step> faulty =
+                JourneyCallsRecord.read(folder).calls().get(trial.trial().number());
+        if (faulty != null) {
+            CallPointsRecord.read(folder).ifPresent(search -> {
+                html.open("details").leaf("summary", "The calls of " + subject.name() + ", with the fault and without it");
+                CallPointBlock.drawBoth(
+                        html, new CallComparison(search.healthy().getOrDefault(subject.name(), List.of()), faulty));
+                html.close();
+            });
+        }
+    }
+
+    /** Draws each step with the outcomes of its trials, and what was not seen. */
+    public void drawSteps(Html html) {
+        analysis().ifPresent(journey -> {
+            html.open("section", "id", "journey", "class", "doc").leaf("h2", "The journey’s steps");
+            List<String> effects =
+                    journey.trials().stream().map(JourneyBlock::effect).distinct().toList();
+            Table table = new Table(
+                    html,
+                    "narrow",
+                    Stream.concat(Stream.of("step", "request"), effects.stream()).toList());
+            for (Step step : journey.outline().steps()) {
+                table.row()
+                        .cell(step.kind() == Kind.EFFECT ? "effect" : Integer.toString(step.number()))
+                        .cell(Shown.cut(step.line(), CHARS_MAX), "m");
+                effects.forEach(effect -> drawCell(
+                        table,
+                        journey.trials().stream()
+                                .filter(trial -> trial.trial().subject() == step.number()
+                                        && effect(trial).equals(effect))
+                                .toList()));
+            }
+            table.close();
+            drawGaps(html, journey);
+            html.close();
+        });
+    }
+
+    private static String effect(TrialAssessment trial) {
+        return trial.trial().trap().replaceFirst("(?s) .*", "");
+    }
+
+    private static void drawCell(Table table, List<TrialAssessment> trials) {
+        long wrong = trials.stream().filter(TrialAssessment::isAlarm).count();
+        long right = trials.stream().filter(trial -> trial.state() == State.RIGHT).count();
+        if (trials.isEmpty()) {
+            table.cell("");
+        } else if (wrong > 0) {
+            table.cell(wrong + " of " + trials.size() + " wrong", "bad strong");
+        } else {
+            table.cell(right + " of " + trials.size() + " right", right == trials.size() ? "good" : "unsure");
+        }
+    }
+
+    private static void drawGaps(Html html, JourneyAnalysis journey) {
+        Stream<String> warnings = journey.doubleSuccesses().stream().map(race -> "warning: " + journey.warningOf(race));
+        Stream<String> unobserved = journey.unobserved().stream().map(write -> "no read shows the result of " + write.title());
+        Stream<String> unjudged = journey.trials(State.UNJUDGED).stream()
+                .map(trial -> "'" + trial.trial().trap() + "' in step " + trial.trial().subject()
+                        + " could not be judged, because " + trial.reason());
+        html.open("ul", "class", "notes q");
+        Stream.of(warnings, unobserved, unjudged)
+                .flatMap(sentences -> sentences)
+                .distinct()
+                .forEach(sentence -> html.leaf("li", Shown.cut(VerdictProse.sentence(sentence), 2 * CHARS_MAX)));
+        html.close();
+    }
+}
