@@ -159,7 +159,9 @@ public record CallPointBlock(ReportInput run) {
         } else {
             table.cell(
                     trial.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    trial.outcome() == Outcome.PASSED ? "good" : trial.outcome() == Outcome.ENDS_WRONG ? "bad strong" : "q");
+                    trial.outcome() == Outcome.PASSED
+                            ? "good"
+                            : trial.outcome() == Outcome.ENDS_WRONG ? "bad strong" : "q");
         }
     }
 }

@@ -1,37 +1,37 @@
 package dev.faultline.harness.report.fault;
 
-import dev.faultline.harness.store.internal.CallComparison;
-import dev.faultline.harness.store.internal.CallPointsRecord;
-import java.util.Comparator;
-import dev.faultline.harness.report.Figures;
 import dev.faultline.checkers.history.History;
-import dev.faultline.harness.report.Html;
-import java.io.IOException;
+import dev.faultline.checkers.internal.journey.ExpectedReply.Difference;
 import dev.faultline.checkers.internal.journey.JourneyAnalysis;
-import dev.faultline.harness.store.internal.JourneyCallsRecord;
 import dev.faultline.checkers.internal.journey.JourneyChecker;
 import dev.faultline.checkers.internal.journey.JourneyFinding;
 import dev.faultline.checkers.internal.journey.JourneyOutline;
-import dev.faultline.checkers.internal.journey.JourneyReply;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.faultline.harness.store.internal.RegressionTestPrinter;
-import dev.faultline.harness.report.stored.ReportInput;
-import dev.faultline.harness.store.RunFolder;
-import dev.faultline.harness.report.Shown;
-import java.util.stream.Stream;
-import dev.faultline.harness.store.internal.Symptoms;
-import dev.faultline.checkers.internal.journey.TrialAssessment;
-import java.io.UncheckedIOException;
-import dev.faultline.harness.report.parts.VerdictProse;
-import dev.faultline.checkers.internal.journey.ExpectedReply.Difference;
 import dev.faultline.checkers.internal.journey.JourneyOutline.Kind;
 import dev.faultline.checkers.internal.journey.JourneyOutline.Step;
 import dev.faultline.checkers.internal.journey.JourneyReplay.Exchange;
+import dev.faultline.checkers.internal.journey.JourneyReply;
+import dev.faultline.checkers.internal.journey.TrialAssessment;
 import dev.faultline.checkers.internal.journey.TrialAssessment.State;
+import dev.faultline.harness.report.Figures;
+import dev.faultline.harness.report.Html;
+import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.parts.Table;
+import dev.faultline.harness.report.parts.VerdictProse;
+import dev.faultline.harness.report.stored.ReportInput;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.CallComparison;
+import dev.faultline.harness.store.internal.CallPointsRecord;
+import dev.faultline.harness.store.internal.JourneyCallsRecord;
+import dev.faultline.harness.store.internal.RegressionTestPrinter;
+import dev.faultline.harness.store.internal.Symptoms;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the replays of a journey have shown: the story of each finding, and a table of steps by effects. */
 public final class JourneyBlock {
@@ -62,11 +62,12 @@ public final class JourneyBlock {
 
     /** Draws the findings, and then the wrong replies that stayed unproved. */
     public void drawStories(Html html) {
-        analysis().ifPresent(journey -> journey.alarms().stream()
-                .filter(alarm -> alarm.proved() || !run.valid())
-                .sorted(Comparator.comparing(alarm -> !alarm.proved()))
-                .limit(STORIES_MAX)
-                .forEach(alarm -> drawStory(html, journey, alarm)));
+        analysis()
+                .ifPresent(journey -> journey.alarms().stream()
+                        .filter(alarm -> alarm.proved() || !run.valid())
+                        .sorted(Comparator.comparing(alarm -> !alarm.proved()))
+                        .limit(STORIES_MAX)
+                        .forEach(alarm -> drawStory(html, journey, alarm)));
     }
 
     private void drawStory(Html html, JourneyAnalysis journey, JourneyFinding finding) {
@@ -77,7 +78,8 @@ public final class JourneyBlock {
                 .open("ol", "class", "steps");
         JourneyOutline outline = journey.outline();
         for (int position : outline.positions()) {
-            boolean told = position <= example.position() && (!outline.isClosing(position) || position == example.position());
+            boolean told =
+                    position <= example.position() && (!outline.isClosing(position) || position == example.position());
             if (told && !example.trial().at(position).isEmpty()) {
                 drawStep(html, outline, example, position);
             }
@@ -85,8 +87,12 @@ public final class JourneyBlock {
         html.close().open("div");
         drawReplies(html, example);
         html.open("p", "class", "q")
-                .text(Figures.count(finding.alarms().size(), "trial", "trials") + " ended like this. This test repeats one: ")
-                .leaf("code", RegressionTestPrinter.printForStep(finding.trap(), finding.subject().number(), run.launch()))
+                .text(Figures.count(finding.alarms().size(), "trial", "trials")
+                        + " ended like this. This test repeats one: ")
+                .leaf(
+                        "code",
+                        RegressionTestPrinter.printForStep(
+                                finding.trap(), finding.subject().number(), run.launch()))
                 .close()
                 .open("p", "class", "q")
                 .text("Its symptom for known is ")
@@ -108,7 +114,9 @@ public final class JourneyBlock {
                 .toList();
         html.open("li", "value", Integer.toString(step.number()), "class", faulted ? "faulted" : wrong ? "wrong" : "")
                 .leaf("code", Shown.cut(step.request(), CHARS_MAX))
-                .leaf("span", (outline.isClosing(position) ? "again at the end: " : "") + replies.get(replies.size() - 1));
+                .leaf(
+                        "span",
+                        (outline.isClosing(position) ? "again at the end: " : "") + replies.get(replies.size() - 1));
         if (faulted) {
             String copies = trial.trial().trap().startsWith("race ") ? "The two copies got " : "The client got ";
             html.leaf("em", "Fault: " + trial.trial().trap() + ". " + copies + String.join(", then ", replies) + ".");
@@ -120,7 +128,8 @@ public final class JourneyBlock {
 
     private static void drawReplies(Html html, TrialAssessment trial) {
         Table table = new Table(html, "narrow replies", List.of("field of the reply", "healthy", "after the fault"));
-        for (Difference difference : trial.differences().stream().limit(FIELDS_MAX).toList()) {
+        for (Difference difference :
+                trial.differences().stream().limit(FIELDS_MAX).toList()) {
             table.row()
                     .cell(Shown.cut(difference.field(), CHARS_MAX), "m")
                     .cell(Shown.cut(difference.expected(), CHARS_MAX), "m")
@@ -143,7 +152,8 @@ public final class JourneyBlock {
                 JourneyCallsRecord.read(folder).calls().get(trial.trial().number());
         if (faulty != null) {
             CallPointsRecord.read(folder).ifPresent(search -> {
-                html.open("details").leaf("summary", "The calls of " + subject.name() + ", with the fault and without it");
+                html.open("details")
+                        .leaf("summary", "The calls of " + subject.name() + ", with the fault and without it");
                 CallPointBlock.drawBoth(
                         html, new CallComparison(search.healthy().getOrDefault(subject.name(), List.of()), faulty));
                 html.close();
@@ -155,12 +165,15 @@ public final class JourneyBlock {
     public void drawSteps(Html html) {
         analysis().ifPresent(journey -> {
             html.open("section", "id", "journey", "class", "doc").leaf("h2", "The journey’s steps");
-            List<String> effects =
-                    journey.trials().stream().map(JourneyBlock::effect).distinct().toList();
+            List<String> effects = journey.trials().stream()
+                    .map(JourneyBlock::effect)
+                    .distinct()
+                    .toList();
             Table table = new Table(
                     html,
                     "narrow",
-                    Stream.concat(Stream.of("step", "request"), effects.stream()).toList());
+                    Stream.concat(Stream.of("step", "request"), effects.stream())
+                            .toList());
             for (Step step : journey.outline().steps()) {
                 table.row()
                         .cell(step.kind() == Kind.EFFECT ? "effect" : Integer.toString(step.number()))
@@ -184,7 +197,8 @@ public final class JourneyBlock {
 
     private static void drawCell(Table table, List<TrialAssessment> trials) {
         long wrong = trials.stream().filter(TrialAssessment::isAlarm).count();
-        long right = trials.stream().filter(trial -> trial.state() == State.RIGHT).count();
+        long right =
+                trials.stream().filter(trial -> trial.state() == State.RIGHT).count();
         if (trials.isEmpty()) {
             table.cell("");
         } else if (wrong > 0) {
@@ -196,10 +210,11 @@ public final class JourneyBlock {
 
     private static void drawGaps(Html html, JourneyAnalysis journey) {
         Stream<String> warnings = journey.doubleSuccesses().stream().map(race -> "warning: " + journey.warningOf(race));
-        Stream<String> unobserved = journey.unobserved().stream().map(write -> "no read shows the result of " + write.title());
+        Stream<String> unobserved =
+                journey.unobserved().stream().map(write -> "no read shows the result of " + write.title());
         Stream<String> unjudged = journey.trials(State.UNJUDGED).stream()
-                .map(trial -> "'" + trial.trial().trap() + "' in step " + trial.trial().subject()
-                        + " could not be judged, because " + trial.reason());
+                .map(trial -> "'" + trial.trial().trap() + "' in step "
+                        + trial.trial().subject() + " could not be judged, because " + trial.reason());
         html.open("ul", "class", "notes q");
         Stream.of(warnings, unobserved, unjudged)
                 .flatMap(sentences -> sentences)

@@ -1,6 +1,5 @@
 package dev.faultline.harness.report.page;
 
-import dev.faultline.harness.report.fault.JourneyBlock;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.alert.AlertBlock;
 import dev.faultline.harness.report.chart.FaultSpan;
@@ -10,6 +9,7 @@ import dev.faultline.harness.report.fault.BalancingBlock;
 import dev.faultline.harness.report.fault.CallPointBlock;
 import dev.faultline.harness.report.fault.EvidenceTableBlock;
 import dev.faultline.harness.report.fault.FaultCards;
+import dev.faultline.harness.report.fault.JourneyBlock;
 import dev.faultline.harness.report.fault.RecoveryBlock;
 import dev.faultline.harness.report.fault.ShardBlock;
 import dev.faultline.harness.report.fault.TaskBalanceBlock;
