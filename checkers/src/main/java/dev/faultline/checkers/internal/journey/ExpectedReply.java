@@ -38,6 +38,10 @@ public record ExpectedReply(Map<String, String> fields, Set<String> unstable) {
                             || (expected.matches("\\d{1,18}") && Long.parseLong(actual) > Long.parseLong(expected)));
         }
 
+        boolean concernsOwnData() {
+            return field.startsWith(JourneyReply.MENTIONS) || expected.contains(JourneyReply.FRESH);
+        }
+
         boolean isInBody() {
             return !field.equals(JourneyReply.STATUS) && !field.equals(JourneyReply.LOCATION);
         }
@@ -71,7 +75,7 @@ public record ExpectedReply(Map<String, String> fields, Set<String> unstable) {
     public List<Difference> differences(JourneyReply reply) {
         Map<String, String> actual = reply.compared();
         Stream<String> unforeseen = actual.keySet().stream()
-                .filter(field -> field.startsWith(JourneyReply.MENTIONS))
+                .filter(field -> field.startsWith(JourneyReply.MENTIONS) || field.equals(JourneyReply.UNTIL))
                 .filter(field -> !fields.containsKey(field) && !unstable.contains(field));
         return Stream.concat(fields.keySet().stream(), unforeseen)
                 .map(field ->

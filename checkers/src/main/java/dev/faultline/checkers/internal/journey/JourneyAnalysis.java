@@ -17,9 +17,6 @@ import java.util.stream.Stream;
 
 /** What the replays of a run show together, at the moment at which it is made. */
 public final class JourneyAnalysis {
-    /** A field that differs in this many final replays has changed for good. */
-    private static final int DRIFT_PROOFS = 2;
-
     private final JourneyLog log;
     private final JourneyOutline outline;
     private final JourneyOracle oracle;
@@ -170,45 +167,23 @@ public final class JourneyAnalysis {
                 .findFirst();
     }
 
-    /** The healthy replays after the last trial. */
-    private List<JourneyReplay> finalReplays() {
-        return log.all(Role.HEALTHY).stream()
-                .filter(replay -> replay.trialsBefore() == log.trials())
-                .toList();
-    }
-
     public boolean endsWithHealthyReplay() {
         List<Integer> positions = outline.comparedAfter(0);
-        return finalReplays().stream()
-                .anyMatch(replay ->
-                        !replay.at(positions.get(positions.size() - 1)).isEmpty());
+        return log.healthyAfterTrials().stream()
+                .anyMatch(replay -> replay.trialsBefore() == log.trials()
+                        && !replay.at(positions.get(positions.size() - 1)).isEmpty());
     }
 
-    /**
-     * How the final healthy replays differ from those before the first trial. A fault may have damaged what all journeys share. A list
-     * with other replays' rows may change as it grows.
-     */
+    /** How a healthy replay has differed from those before the first trial. A fault may have damaged what all replays share. */
     public Optional<String> drift() {
-        List<JourneyReplay> all = finalReplays();
-        List<JourneyReplay> latest = all.subList(Math.max(0, all.size() - DRIFT_PROOFS), all.size());
         JourneyOracle before = JourneyOracle.beforeTrials(log);
-        for (int position : latest.isEmpty() ? List.<Integer>of() : outline.comparedAfter(0)) {
-            List<List<Difference>> ofEach = latest.stream()
-                    .map(replay -> replay.at(position).stream().reduce((earlier, later) -> later).stream()
-                            .flatMap(last -> differences(before, last)
-                                    .filter(one ->
-                                            !one.isInBody() || !last.reply().shared()))
-                            .toList())
-                    .toList();
-            Optional<Difference> lasting = ofEach.get(0).stream()
-                    .filter(one -> ofEach.stream()
-                            .allMatch(others -> others.stream()
-                                    .anyMatch(other -> other.field().equals(one.field()))))
-                    .findFirst();
-            if (lasting.isPresent()) {
-                return Optional.of(outline.at(position).title() + " " + JourneyFinding.clause(lasting.get()));
-            }
-        }
-        return Optional.empty();
+        return log.healthyAfterTrials().stream()
+                .flatMap(replay -> outline.comparedAfter(0).stream()
+                        .flatMap(position -> replay.at(position).stream().reduce((earlier, later) -> later).stream()))
+                .flatMap(last -> differences(before, last)
+                        // A list with other replays' rows may change as it grows, but must still show this replay's.
+                        .filter(one -> !one.isInBody() || !last.reply().shared() || one.concernsOwnData())
+                        .map(one -> outline.at(last.request().position()).title() + " " + JourneyFinding.clause(one)))
+                .findFirst();
     }
 }

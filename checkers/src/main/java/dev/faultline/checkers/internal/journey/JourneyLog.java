@@ -74,6 +74,14 @@ public final class JourneyLog {
         return all(role).stream().filter(replay -> replay.subject() == subject).toList();
     }
 
+    /** The last healthy replay of each pause between trials. An earlier one may have met a system that was still recovering. */
+    List<JourneyReplay> healthyAfterTrials() {
+        Map<Integer, JourneyReplay> last = new LinkedHashMap<>();
+        all(Role.HEALTHY).forEach(replay -> last.put(replay.trialsBefore(), replay));
+        last.remove(0);
+        return List.copyOf(last.values());
+    }
+
     public boolean hasTrials() {
         return trials > 0;
     }

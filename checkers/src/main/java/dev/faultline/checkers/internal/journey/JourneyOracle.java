@@ -17,7 +17,11 @@ public final class JourneyOracle {
 
     private JourneyOracle(JourneyLog log, Predicate<JourneyReplay> counted) {
         this.log = log;
-        witnesses = Stream.concat(log.all(Role.HEALTHY).stream(), log.all(Role.CONTROL).stream())
+        witnesses = Stream.of(
+                        log.all(Role.HEALTHY).stream().filter(replay -> replay.trialsBefore() == 0),
+                        log.healthyAfterTrials().stream(),
+                        log.all(Role.CONTROL).stream())
+                .flatMap(replays -> replays)
                 .filter(counted)
                 .toList();
     }
@@ -90,6 +94,13 @@ public final class JourneyOracle {
                         || (sent > (trial.isRace() && variant == Role.RETRY ? 2 : 1)
                                 && !log.all(variant, trial.subject()).isEmpty()))
                 .toList();
+    }
+
+    /** Whether a second copy of this write can succeed. */
+    boolean canBeDoneTwice(int write) {
+        return Stream.of(Role.COPY, Role.RETRY)
+                .flatMap(variant -> log.all(variant, write).stream())
+                .anyMatch(replay -> replay.acknowledgements(write) > 1);
     }
 
     /** How many fields the healthy replays agree on. */

@@ -87,6 +87,11 @@ public final class JourneyReplay {
                 .orElse(Integer.MAX_VALUE);
     }
 
+    /** Whether an attempt at this position succeeded, and gave all the values that the step captures. */
+    public boolean hasValuesOf(int position) {
+        return at(position).stream().anyMatch(each -> each.isAcknowledged() && each.reply.problem().isEmpty());
+    }
+
     /** How often the write at this position may have been executed. */
     public long executions(int position) {
         List<Exchange> attempts = at(position);
@@ -104,7 +109,7 @@ public final class JourneyReplay {
         return exchanges.stream().anyMatch(each -> each.request.purpose() == JourneyRequest.Purpose.NEW_SESSION)
                 && step.forms().stream()
                         .anyMatch(form -> exchanges.stream()
-                                .filter(each -> each.request.position() == form)
+                                .filter(each -> each.request.position() == form && each.request.purpose() != JourneyRequest.Purpose.LOOKUP)
                                 .reduce((earlier, later) -> later)
                                 .filter(each -> !each.isAcknowledged())
                                 .isPresent());

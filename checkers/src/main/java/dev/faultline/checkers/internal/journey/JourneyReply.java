@@ -23,6 +23,12 @@ public record JourneyReply(
     public static final String STATUS = "status";
     public static final String LOCATION = "location";
 
+    /** Stands for the number of the replay in the names and the values of fields. */
+    public static final String FRESH = "{fresh}";
+
+    /** The field of a reply that has not met the step's {@code until}. */
+    public static final String UNTIL = "until";
+
     /** Begins the name of a field that counts one of the journey's own names in a text. */
     public static final String MENTIONS = "mentions of ";
 

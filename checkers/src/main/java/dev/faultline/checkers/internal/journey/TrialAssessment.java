@@ -64,7 +64,7 @@ public record TrialAssessment(
             if (variants.isEmpty()) {
                 return differences.values().stream()
                         .min(Comparator.comparing(List::size))
-                        .map(fewest -> differing(trial, outline, decisive, fewest))
+                        .map(fewest -> differing(trial, oracle, decisive, fewest))
                         .orElseGet(() -> unjudged(trial, position, "no healthy journey got as far"));
             }
         }
@@ -83,7 +83,7 @@ public record TrialAssessment(
 
     /**
      * Other trials have run during the wait, so a reply after it is compared only in the fields that were wrong before. If none was, it
-     * was sent to find work that was repeated.
+     * was sent to find work that was repeated; its rows may then have left a list that other replays fill.
      */
     private static List<Difference> differences(ExpectedReply expected, List<Exchange> attempts, Exchange decisive) {
         List<Difference> now = expected.differences(decisive.reply());
@@ -97,17 +97,17 @@ public record TrialAssessment(
                 .map(Difference::field)
                 .collect(Collectors.toSet());
         return now.stream()
-                .filter(one -> before.isEmpty() ? one.isGrowth() : before.contains(one.field()))
+                .filter(one -> before.isEmpty() ? !decisive.reply().shared() || one.isGrowth() : before.contains(one.field()))
                 .toList();
     }
 
     private static TrialAssessment differing(
-            JourneyReplay trial, JourneyOutline outline, Exchange wrong, List<Difference> differences) {
+            JourneyReplay trial, JourneyOracle oracle, Exchange wrong, List<Difference> differences) {
         int position = wrong.request().position();
-        for (Step write : outline.all(JourneyOutline.Kind.WRITE)) {
+        for (Step write : oracle.outline().all(JourneyOutline.Kind.WRITE)) {
             boolean isSubject = write.number() == trial.subject();
-            boolean mayBeOverdone =
-                    trial.executions(write.number()) > (isSubject ? 2 : 1) && trial.isAcknowledged(write.number());
+            boolean mayBeOverdone = trial.isAcknowledged(write.number())
+ && (isSubject ? trial.executions(write.number()) > 2 && oracle.canBeDoneTwice(write.number()) : trial.executions(write.number()) > 1);
             boolean mayBeDone = write.number() == position
                     && trial.executions(position) > 0
                     && !trial.isAcknowledged(position)

@@ -41,6 +41,7 @@ final class JourneyAlarms {
     /** Further symptoms stay unproved, so that a system whose replies never agree cannot prolong the search without end. */
     private static final int SYMPTOMS_MAX = 40;
 
+    private static final Duration POLL = Duration.ofSeconds(1);
     private static final int TRAPS_PER_SYMPTOM = 3;
 
     /** A trial whose trap has sprung. */
@@ -85,6 +86,7 @@ final class JourneyAlarms {
         attempts.put(attempt.walk.number(), attempt);
         while (result.isAlarm() && !repeated.containsKey(result.symptom(outline)) && repeated.size() < SYMPTOMS_MAX) {
             repeated.put(result.symptom(outline), new HashSet<>());
+            awaitHealthyReplay();
             control(attempt, result);
             if (result.trial().at(result.trial().subject()).size() > 1) {
                 client.replayWithCopies(result.trial().subject());
@@ -99,6 +101,19 @@ final class JourneyAlarms {
             confirm(attempt, result, performer);
         }
         return result;
+    }
+
+    /** Replays the journey until it ends as it did before the faults, or the recovery time is over. Earlier, a control would excuse damage. */
+    void awaitHealthyReplay() {
+        long began = search.timer().now();
+        boolean lasting = analysis().drift().isPresent();
+        client.begin(Role.HEALTHY, 0).finish();
+        while (!lasting
+                && analysis().drift().isPresent()
+                && !search.timer().hasPassed(search.request().recoveryTime(), began)) {
+            search.timer().pause(POLL);
+            client.begin(Role.HEALTHY, 0).finish();
+        }
     }
 
     private void setAside(Attempt attempt, Symptom symptom, Consumer<JourneyWalk> late) {

@@ -44,6 +44,9 @@ final class JourneyLearning {
     /** How long after its reply each write has made its last call, if it made any then. */
     private final Map<Integer, Duration> lateWork = new HashMap<>();
 
+    /** The writes whose late calls may change data, and so a later reply. */
+    private final Set<Integer> lateWriters = new HashSet<>();
+
     JourneyLearning(JourneyTransport transport, TracedOperations operations, SearchTimer timer) {
         this.transport = transport;
         this.operations = operations;
@@ -82,7 +85,7 @@ final class JourneyLearning {
         Map<Integer, OperationProfile> profiles = new TreeMap<>();
         seen.forEach((step, all) ->
                 profiles.put(step, CallDiscovery.profile(outline.at(step).name(), all, 1, workTime(step))));
-        lateWork.keySet().forEach(step -> transport.expectLateWork(step, Objects.requireNonNull(profiles.get(step))));
+        lateWriters.forEach(step -> transport.expectLateWork(step, Objects.requireNonNull(profiles.get(step))));
         return profiles;
     }
 
@@ -119,7 +122,8 @@ final class JourneyLearning {
 
     private void watchLateWork(int step, OperationTrace trace) {
         long answered = timer.now();
-        AtomicInteger messages = new AtomicInteger(trace.steps().size());
+        int inTime = trace.steps().size();
+        AtomicInteger messages = new AtomicInteger(inTime);
         timer.await(SLOW_PAUSE, () -> {
             int now = trace.steps().size();
             if (messages.getAndSet(now) < now) {
@@ -127,6 +131,9 @@ final class JourneyLearning {
             }
             return false;
         });
+        if (trace.steps().stream().skip(inTime).anyMatch(message -> !message.read())) {
+            lateWriters.add(step);
+        }
     }
 
     /**

@@ -186,10 +186,7 @@ final class JourneyRoutine implements TrialRoutine {
         if (mayRedeliver && alarms.analysis().findings().isEmpty()) {
             alarms.awaitRedeliveries(performer);
         }
-        begun().learning.replayHealthy();
-        if (alarms.analysis().drift().isPresent()) {
-            begun().learning.replayHealthy();
-        }
+        alarms.awaitHealthyReplay();
         return !alarms.analysis().findings().isEmpty();
     }
 

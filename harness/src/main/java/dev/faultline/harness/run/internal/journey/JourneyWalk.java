@@ -145,6 +145,8 @@ public final class JourneyWalk {
         Step step = outline.at(position);
         if (sent.reply().isUnsendable() || (!step.isRead() && sent.isAcknowledged())) {
             return false;
+        } else if (sent.reply().fields().containsKey(JourneyReply.UNTIL) && !looksLoggedOut(sent)) {
+            return false;
         } else if (!sent.reply().isAnswered()) {
             return !sent.isUsual() && role != Role.REHEARSAL;
         } else if (late && looksLoggedOut(sent)) {
@@ -242,7 +244,7 @@ public final class JourneyWalk {
     /** Sends the rest of a trial, as far as it is right, and stops before this position at the latest. */
     public TrialAssessment goOn(int end) {
         oracle = JourneyOracle.without(client.log(), number);
-        if (reached == subject && !replay().isAcknowledged(subject)) {
+        if (reached == subject && !replay().hasValuesOf(subject)) {
             lookUpValuesOf(subject);
         }
         for (int position : remaining()) {

@@ -1,5 +1,6 @@
 package dev.faultline.clients.internal.http;
 
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.checkers.history.FailureKind;
 import dev.faultline.checkers.history.OperationFailure;
@@ -117,14 +118,20 @@ record JourneyProcess(
                     cookies.share();
                 }
             }
-            if (step.until().isEmpty()
-                    || request.position() != step.outline().number()
-                    || step.until().stream().anyMatch(one -> one.test(reply) == ReplyCondition.Truth.TRUE)
-                    || clock.nanos() > lastPoll) {
+            // A client that is not logged in would wait in vain.
+            boolean refused = reply.status() == 401 || reply.status() == 403 || reply.status() / 100 == 3;
+            if (isAwaited(request, step, reply) || refused || clock.nanos() > lastPoll) {
                 return reply;
             }
             clock.pause(POLL.toNanos());
         }
+    }
+
+    /** Whether the step needs no further poll. A closing read waits for nothing, because later writes may have changed its reply. */
+    private static boolean isAwaited(JourneyRequest request, Step step, Reply reply) {
+        return step.until().isEmpty()
+                || request.position() != step.outline().number()
+                || step.until().stream().anyMatch(one -> one.test(reply) == ReplyCondition.Truth.TRUE);
     }
 
     private Map<String, Object> values(JourneyRequest request, Step step) {
@@ -148,7 +155,7 @@ record JourneyProcess(
                     new OperationFailure(
                             FailureKind.OTHER, reply.isCut() ? OperationFailure.NO_STATUS : reply.errorStatus()));
         }
-        ReplayText text = replays.values().textOf(request.journey());
+        ReplayText text = replays.values().textOf(request);
         String location = reply.header("location").stream()
                 .filter(any -> reply.status() / 100 == 3)
                 .map(text::ofLocation)
@@ -174,9 +181,12 @@ record JourneyProcess(
                     .toData());
         }
         ReplyFields fields = fields(reply, text);
-        return Completion.ok(JourneyReply.answered(
-                        reply.status(), location, fields.without(step.ignored()), fields.isShared(), problem)
-                .toData());
+        Map<String, String> compared = new HashMap<>(fields.without(step.ignored()));
+        if (!isAwaited(request, step, reply)) {
+            compared.put(JourneyReply.UNTIL, "not met");
+            problem = "until did not hold within half of --op-timeout";
+        }
+        return Completion.ok(JourneyReply.answered(reply.status(), location, compared, fields.isShared(), problem).toData());
     }
 
     private static ReplyFields fields(Reply reply, ReplayText text) {

@@ -1,5 +1,6 @@
 package dev.faultline.clients.internal.journey;
 
+import dev.faultline.checkers.internal.journey.JourneyReply;
 import dev.faultline.checkers.internal.journey.JourneyRequest;
 import dev.faultline.harness.secret.Secrets;
 import java.util.List;
@@ -12,13 +13,12 @@ import java.util.regex.Pattern;
  * @param latest the highest number that any replay has had
  */
 public record ReplayText(int own, int latest) {
-    static final String FRESH = "{fresh}";
     private static final int LENGTH_MAX = 200;
 
     private static final Pattern TIME = Pattern.compile(
             "(?i)\\b\\d{4}[-/]\\d\\d[-/]\\d\\d(?:[T ]\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d+)?)?(?: ?(?:Z|UTC|[+-]\\d\\d:?\\d\\d))?)?"
                     + "|\\b\\d\\d?[./]\\d\\d?[./]\\d{4}\\b|\\b\\d\\d?:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?(?: ?[ap]m\\b)?"
-                    + "|\\b(?:(?:less than|about|half) )?(?:\\d{1,4}|an?|a few) ?(?:sec(?:ond)?|min(?:ute)?|hour)s?\\b"
+                    + "|\\b(?:(?:less than|about|half) )?(?:\\d{1,4}|an?|a few) ?(?:sec(?:ond)?|min(?:ute)?|hour)s?(?: ago)?\\b"
                     + "|\\b\\d{1,4}[smh] ago\\b|\\bjust now\\b");
 
     /** A UUID, a hash, or a token. */
@@ -47,7 +47,7 @@ public record ReplayText(int own, int latest) {
 
     /** What looks like a token becomes a digest, which can still be compared. */
     String of(String text) {
-        String named = Secrets.mask(text).replace(Integer.toString(own), FRESH);
+        String named = Secrets.mask(text).replace(Integer.toString(own), JourneyReply.FRESH);
         String plain = TIME.matcher(named).replaceAll("{time}");
         for (Pattern random : List.of(RANDOM, TOKEN)) {
             plain = random.matcher(plain).replaceAll(found -> digest(found.group()));

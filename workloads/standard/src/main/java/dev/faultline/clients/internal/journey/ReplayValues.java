@@ -1,5 +1,8 @@
 package dev.faultline.clients.internal.journey;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.faultline.checkers.internal.journey.JourneyRequest;
@@ -22,9 +25,15 @@ public final class ReplayValues {
     private final Map<Capture, Map<Integer, JsonNode>> byReplay = new HashMap<>();
     private final Map<Capture, JsonNode> ofAllReplays = new HashMap<>();
     private final Map<Capture, Place> places = new HashMap<>();
+    private final Set<Integer> healthy = new HashSet<>();
     private int latest = JourneyRequest.FIRST_JOURNEY;
 
-    public synchronized ReplayText textOf(int journey) {
+    /** Notes that a replay has got a reply. */
+    public synchronized ReplayText textOf(JourneyRequest request) {
+        int journey = request.journey();
+        if (request.role() == JourneyRequest.Role.HEALTHY) {
+            healthy.add(journey);
+        }
         latest = Math.max(latest, journey);
         return new ReplayText(journey, latest);
     }
@@ -60,20 +69,19 @@ public final class ReplayValues {
         }
     }
 
-    /** Gives the replay a value that it lacks if most replays had the same, such as the number of a repository's first issue. */
+    /** Gives the replay a value that it lacks if all healthy replays had the same, such as the number of a repository's first issue. */
     public synchronized void assumeUsual(int journey, Capture capture) {
         Map<Integer, JsonNode> seen = byReplay.getOrDefault(capture, Map.of());
-        if (seen.containsKey(journey) || places.containsKey(capture)) {
-            return;
-        }
-        seen.entrySet().stream()
+        List<JsonNode> usual = seen.entrySet().stream()
+                .filter(each -> healthy.contains(each.getKey()))
                 .map(each -> renamed(each.getValue(), each.getKey(), journey))
-                .collect(Collectors.groupingBy(value -> value, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .filter(usual -> usual.getValue() >= AGREEMENTS_MIN && 2 * usual.getValue() > seen.size())
-                .findFirst()
-                .ifPresent(usual -> put(journey, capture, usual.getKey(), false));
+                .toList();
+        if (!seen.containsKey(journey)
+                && !places.containsKey(capture)
+                && usual.size() >= AGREEMENTS_MIN
+                && Set.copyOf(usual).size() == 1) {
+            put(journey, capture, usual.get(0), false);
+        }
     }
 
     private static JsonNode renamed(JsonNode value, int from, int to) {

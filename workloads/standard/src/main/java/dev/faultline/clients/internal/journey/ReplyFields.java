@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class ReplyFields {
     private static final int FIELDS_MAX = 2_000;
     private static final int VALUES_SHOWN = 20;
-    private static final Pattern OWN_NAME = Pattern.compile("\\p{L}*[ _-]?" + Pattern.quote(ReplayText.FRESH));
+    private static final Pattern OWN_NAME = Pattern.compile("\\p{L}*[ _-]?" + Pattern.quote(JourneyReply.FRESH));
 
     private final ReplayText text;
     private final Map<String, List<String>> columns = new LinkedHashMap<>();
@@ -94,11 +94,13 @@ public final class ReplyFields {
         return columns.computeIfAbsent(path, any -> new ArrayList<>());
     }
 
-    /** A line with a name of the journey often has its ID too, as in "Bug 17: Typo". */
+    /** A line with a name of the journey also counts without its numbers, which may be IDs, as in "Bug 17: Typo". */
     private void addLine(String line) {
         if (isKept(line)) {
-            String plain = text.isOwn(line) ? text.shapeOf(line) : text.of(line);
-            counts.merge("text \"" + plain + "\"", 1, Integer::sum);
+            String plain = text.of(line);
+            Stream.of(plain, text.isOwn(line) ? text.shapeOf(line) : plain)
+                    .distinct()
+                    .forEach(form -> counts.merge("text \"" + form + "\"", 1, Integer::sum));
             OWN_NAME.matcher(plain)
                     .results()
                     .forEach(name ->
