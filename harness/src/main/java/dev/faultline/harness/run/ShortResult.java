@@ -2,6 +2,7 @@ package dev.faultline.harness.run;
 
 import dev.faultline.harness.store.Clause;
 import dev.faultline.harness.store.Clause.Role;
+import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.Diagnosis;
 import dev.faultline.harness.store.internal.OfferedSetting;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 final class ShortResult {
     private static final int LINES_MAX = 12;
     private static final int ERROR_LISTS_MAX = 3;
+    private static final int FINDING_CLAUSES_MAX = 20;
     private static final int WORDS_MAX = 40;
     private static final int CHARS_MAX = 280;
 
@@ -44,6 +46,7 @@ final class ShortResult {
             case INVALID -> result.invalid(verdict, diagnosis);
             default -> result.unknown(verdict, diagnosis);
         }
+        result.findings(verdict);
         result.add(Priority.LOW, VerdictDetailLines.claims(verdict).stream());
         result.add(
                 Priority.HIGH,
@@ -67,7 +70,9 @@ final class ShortResult {
                 : List.of(verdict.sentence());
         add(Priority.VERDICT, Stream.of("VALID  " + clauses.get(0)));
         add(Priority.HIGH, clauses.stream().skip(1));
-        List<Clause> story = verdict.clauses(Role::isInStory);
+        List<Clause> story = verdict.clauses(Role::isInStory).stream()
+                .filter(clause -> !isFinding(clause))
+                .toList();
         List<Clause> errors = story.stream()
                 .filter(clause -> clause.topic().startsWith(VerdictDetailLines.ERROR_REPLIES))
                 .limit(ERROR_LISTS_MAX)
@@ -83,6 +88,13 @@ final class ShortResult {
 
     private void invalid(VerdictRecord verdict, Diagnosis diagnosis) {
         add(Priority.VERDICT, Stream.of("INVALID  " + diagnosis.headline()));
+        if (verdict.clauses(Role.SETTING::equals).stream().anyMatch(ShortResult::isFinding)
+                && verdict.findings().stream()
+                                .filter(found -> found.kind() == VerdictKind.INVALID)
+                                .count()
+                        == 1) {
+            return;
+        }
         // Without a counterexample, the details hold what a check or a log said.
         add(
                 Priority.MEDIUM,
@@ -95,7 +107,9 @@ final class ShortResult {
                 Stream.ofNullable(diagnosis.incident())
                         .flatMap(incident -> incident.request().stream())
                         .filter(line -> line.startsWith(Diagnosis.EXCHANGE)));
-        verdict.clauses(Role.SETTING::equals).forEach(this::offer);
+        verdict.clauses(Role.SETTING::equals).stream()
+                .filter(clause -> !isFinding(clause))
+                .forEach(this::offer);
         List<String> symptoms = Symptoms.of(verdict);
         if (symptoms.size() > 1) {
             add(
@@ -104,6 +118,27 @@ final class ShortResult {
                             .map(Symptoms::quoted)
                             .collect(Collectors.joining(", ", "symptoms: ", ""))));
         }
+    }
+
+    private static boolean isFinding(Clause clause) {
+        return clause.topic().startsWith(VerdictDetailLines.FINDING);
+    }
+
+    /** A search that goes on after a finding needs lines for each. */
+    private void findings(VerdictRecord verdict) {
+        int before = lineCount();
+        List<Clause> clauses = verdict.clauses(Role::isInStory).stream()
+                .filter(ShortResult::isFinding)
+                .toList();
+        for (Clause clause : clauses.stream().limit(FINDING_CLAUSES_MAX).toList()) {
+            if (clause.role() == Role.SETTING) {
+                offer(clause);
+            } else {
+                add(Priority.HIGH, Stream.of(clause.printed()));
+            }
+        }
+        shortened |= clauses.size() > FINDING_CLAUSES_MAX;
+        linesMax += lineCount() - before;
     }
 
     /** A setting that is wrapped or cut cannot be pasted, so a long one gets a line of its own. */
@@ -121,7 +156,11 @@ final class ShortResult {
         add(Priority.VERDICT, Stream.of("UNKNOWN  " + diagnosis.headline()));
         add(Priority.HIGH, diagnosis.numbered(Diagnosis.Item::title).limit(1));
         add(Priority.MEDIUM, diagnosis.numbered(Diagnosis.Item::title).skip(1));
-        add(Priority.LOW, verdict.story().stream());
+        add(
+                Priority.LOW,
+                verdict.clauses(Role::isInStory).stream()
+                        .filter(clause -> !isFinding(clause))
+                        .map(Clause::printed));
     }
 
     private static boolean isLong(String text) {

@@ -89,7 +89,8 @@ public final class JourneyReplay {
 
     /** Whether an attempt at this position succeeded, and gave all the values that the step captures. */
     public boolean hasValuesOf(int position) {
-        return at(position).stream().anyMatch(each -> each.isAcknowledged() && each.reply.problem().isEmpty());
+        return at(position).stream()
+                .anyMatch(each -> each.isAcknowledged() && each.reply.problem().isEmpty());
     }
 
     /** How often the write at this position may have been executed. */
@@ -109,7 +110,8 @@ public final class JourneyReplay {
         return exchanges.stream().anyMatch(each -> each.request.purpose() == JourneyRequest.Purpose.NEW_SESSION)
                 && step.forms().stream()
                         .anyMatch(form -> exchanges.stream()
-                                .filter(each -> each.request.position() == form && each.request.purpose() != JourneyRequest.Purpose.LOOKUP)
+                                .filter(each -> each.request.position() == form
+                                        && each.request.purpose() != JourneyRequest.Purpose.LOOKUP)
                                 .reduce((earlier, later) -> later)
                                 .filter(each -> !each.isAcknowledged())
                                 .isPresent());

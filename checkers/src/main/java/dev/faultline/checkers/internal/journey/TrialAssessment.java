@@ -97,7 +97,8 @@ public record TrialAssessment(
                 .map(Difference::field)
                 .collect(Collectors.toSet());
         return now.stream()
-                .filter(one -> before.isEmpty() ? !decisive.reply().shared() || one.isGrowth() : before.contains(one.field()))
+                .filter(one ->
+                        before.isEmpty() ? !decisive.reply().shared() || one.isGrowth() : before.contains(one.field()))
                 .toList();
     }
 
@@ -107,7 +108,9 @@ public record TrialAssessment(
         for (Step write : oracle.outline().all(JourneyOutline.Kind.WRITE)) {
             boolean isSubject = write.number() == trial.subject();
             boolean mayBeOverdone = trial.isAcknowledged(write.number())
- && (isSubject ? trial.executions(write.number()) > 2 && oracle.canBeDoneTwice(write.number()) : trial.executions(write.number()) > 1);
+                    && (isSubject
+                            ? trial.executions(write.number()) > 2 && oracle.canBeDoneTwice(write.number())
+                            : trial.executions(write.number()) > 1);
             boolean mayBeDone = write.number() == position
                     && trial.executions(position) > 0
                     && !trial.isAcknowledged(position)

@@ -1,6 +1,7 @@
 package dev.faultline.harness.report.fault;
 
 import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.internal.journey.ExpectedReply;
 import dev.faultline.checkers.internal.journey.ExpectedReply.Difference;
 import dev.faultline.checkers.internal.journey.JourneyAnalysis;
 import dev.faultline.checkers.internal.journey.JourneyChecker;
@@ -30,6 +31,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -127,24 +131,39 @@ public final class JourneyBlock {
     }
 
     private static void drawReplies(Html html, TrialAssessment trial) {
+        List<Exchange> attempts = trial.trial().at(trial.position());
+        JourneyReply last = attempts.get(attempts.size() - 1).reply();
+        List<Difference> shown =
+                telling(trial.differences(), last).limit(FIELDS_MAX).toList();
         Table table = new Table(html, "narrow replies", List.of("field of the reply", "healthy", "after the fault"));
-        for (Difference difference :
-                trial.differences().stream().limit(FIELDS_MAX).toList()) {
+        for (Difference difference : shown) {
             table.row()
                     .cell(Shown.cut(difference.field(), CHARS_MAX), "m")
                     .cell(Shown.cut(difference.expected(), CHARS_MAX), "m")
                     .cell(Shown.cut(difference.actual(), CHARS_MAX), "m bad");
         }
         table.close();
-        int more = trial.differences().size() - FIELDS_MAX;
+        long more =
+                trial.differences().stream().filter(one -> !shown.contains(one)).count();
         if (more > 0) {
             html.leaf("p", Figures.count(more, "more field differs", "more fields differ") + ".", "class", "q small");
         }
-        List<Exchange> attempts = trial.trial().at(trial.position());
-        JourneyReply last = attempts.get(attempts.size() - 1).reply();
         if (!last.isAnswered()) {
             html.leaf("p", "The error was: " + Shown.cut(last.problem(), CHARS_MAX), "class", "q small");
         }
+    }
+
+    /** A reply with another status lacks all usual fields, so its own tell more, such as an error's message. */
+    private static Stream<Difference> telling(List<Difference> differences, JourneyReply wrong) {
+        if (!differences.get(0).field().equals(JourneyReply.STATUS)) {
+            return differences.stream();
+        }
+        Set<String> compared = differences.stream().map(Difference::field).collect(Collectors.toSet());
+        Stream<Difference> own = new TreeMap<>(wrong.fields())
+                .entrySet().stream()
+                        .filter(field -> field.getKey().startsWith("$") && !compared.contains(field.getKey()))
+                        .map(field -> new Difference(field.getKey(), "", field.getValue()));
+        return Stream.concat(differences.stream().filter(one -> !one.actual().equals(ExpectedReply.ABSENT)), own);
     }
 
     private void drawCalls(Html html, Step subject, TrialAssessment trial) {

@@ -14,6 +14,9 @@ public final class VerdictDetailLines {
     /** How the topic of a clause begins that lists error replies. */
     public static final String ERROR_REPLIES = "error replies";
 
+    /** How the topic of a clause begins that states one of several findings, its test, or a warning. */
+    public static final String FINDING = "finding";
+
     private VerdictDetailLines() {}
 
     /** What points to the cause: the clues of an invalid run, or the group of an unknown one's first cause. */

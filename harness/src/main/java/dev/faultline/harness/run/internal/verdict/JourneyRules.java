@@ -9,6 +9,7 @@ import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.store.Clause.Role;
 import dev.faultline.harness.store.internal.LaunchRecord;
 import dev.faultline.harness.store.internal.RegressionTestPrinter;
+import dev.faultline.harness.store.internal.VerdictDetailLines;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,14 +36,14 @@ final class JourneyRules {
         List<RuleResult> results = new ArrayList<>();
         List<JourneyFinding> findings = analysis.findings();
         for (JourneyFinding finding : findings) {
-            String topic = TerminalSanitizer.line(finding.symptom());
+            String topic = VerdictDetailLines.FINDING + " " + TerminalSanitizer.line(finding.symptom());
             if (findings.size() > 1) {
-                results.add(new RuleResult.Remark(topic, TerminalSanitizer.line(finding.sentence()), true));
+                results.add(new RuleResult.Remark(topic, TerminalSanitizer.line(finding.sentence())));
             }
             String test = RegressionTestPrinter.printForStep(
                     finding.trap(), finding.subject().number(), launch);
             results.add(new RuleResult.Remark(
-                    Role.SETTING.clause("test of " + topic, "this test repeats it: " + test), false));
+                    Role.SETTING.clause(topic + ", its test", "this test repeats it: " + test), false));
         }
         return results;
     }
@@ -50,7 +51,8 @@ final class JourneyRules {
     private static List<RuleResult> warnings(JourneyAnalysis analysis) {
         return analysis.doubleSuccesses().stream()
                 .<RuleResult>map(race -> new RuleResult.Remark(
-                        "both copies of step " + race.trial().subject(),
+                        VerdictDetailLines.FINDING + " of two successes in step "
+                                + race.trial().subject(),
                         TerminalSanitizer.line("WARNING: " + analysis.warningOf(race))))
                 .toList();
     }

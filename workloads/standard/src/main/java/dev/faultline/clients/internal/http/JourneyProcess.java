@@ -1,6 +1,5 @@
 package dev.faultline.clients.internal.http;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.checkers.history.FailureKind;
 import dev.faultline.checkers.history.OperationFailure;
@@ -27,6 +26,7 @@ import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -186,7 +186,8 @@ record JourneyProcess(
             compared.put(JourneyReply.UNTIL, "not met");
             problem = "until did not hold within half of --op-timeout";
         }
-        return Completion.ok(JourneyReply.answered(reply.status(), location, compared, fields.isShared(), problem).toData());
+        return Completion.ok(JourneyReply.answered(reply.status(), location, compared, fields.isShared(), problem)
+                .toData());
     }
 
     private static ReplyFields fields(Reply reply, ReplayText text) {

@@ -1,15 +1,14 @@
 package dev.faultline.clients.internal.journey;
 
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.faultline.checkers.internal.journey.JourneyRequest;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /** The values that the replays of one run have captured. Any thread may call the methods. */
 public final class ReplayValues {
