@@ -9,6 +9,7 @@ import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
 import dev.faultline.checkers.lock.MutualExclusion;
+import dev.faultline.checkers.lock.internal.LeaseExclusion;
 import dev.faultline.checkers.session.CausalConsistency;
 import dev.faultline.checkers.session.SessionGuarantees;
 import dev.faultline.checkers.txn.BankChecker;
@@ -60,7 +61,7 @@ record PrefixClosedCheckers(Checker checker, boolean keyed, PrefixCompactor cut,
             PrefixCompactor cut = bank.accounts() > 0 ? PrefixClosedCheckers::underWay : PrefixCompactor.NONE;
             return Optional.of(new PrefixClosedCheckers(bank.finalBalances(false), false, cut, false));
         }
-        if (checker instanceof MutualExclusion) {
+        if (checker instanceof MutualExclusion || checker instanceof LeaseExclusion) {
             return Optional.of(new PrefixClosedCheckers(checker, true, PrefixCompactor.NONE, false));
         }
         if (checker instanceof CounterBoundsChecker

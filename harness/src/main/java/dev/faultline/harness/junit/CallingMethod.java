@@ -61,6 +61,7 @@ final class CallingMethod {
                 CallingMethod.class,
                 TestHistorySession.class,
                 SerialRunExecutor.class,
+                PlannedRun.class,
                 Chaos.class,
                 ChaosContainers.class);
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)

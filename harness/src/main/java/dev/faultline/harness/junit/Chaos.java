@@ -8,25 +8,17 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.junit.internal.LambdaWorkload;
-import dev.faultline.harness.junit.internal.PropertySettings;
 import dev.faultline.harness.junit.internal.SharedClient;
-import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.internal.CheckResultRecord.When;
-import dev.faultline.harness.store.internal.LaunchRecord;
-import dev.faultline.harness.store.internal.LaunchRecord.Launcher;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.UserAssertionDetector;
-import dev.faultline.harness.time.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,17 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The defaults are the same as on the command line.
  */
 public final class Chaos {
-    private final SystemUnderTest system;
-    private final TestBuilder test;
-    private final Launcher launcher;
-    private TestSettings settings = TestSettings.DEFAULTS;
-    private Path results = PropertySettings.results();
-    private @Nullable Long seed;
-
-    /** Performs a run, with what must happen before and after it. A null provider means the system's own. */
-    interface Launcher {
-        ChaosRun run(Chaos chaos, @Nullable Provider provider) throws InterruptedException;
-    }
+    private final PlannedRun planned;
+    private final PlannedRun.Launcher launcher;
 
     /**
      * Starts an application in this JVM.
@@ -64,18 +47,14 @@ public final class Chaos {
         S start(Cluster cluster) throws Exception;
     }
 
-    Chaos(SystemUnderTest system, Workload<?> workload, Launcher launcher) {
+    Chaos(PlannedRun planned, PlannedRun.Launcher launcher) {
+        this.planned = planned;
         this.launcher = launcher;
-        this.system = system;
-        this.test = new TestBuilder(system, workload);
     }
 
     /** Starts a test of this workload on this system, with every setting at its default. */
     public static Chaos test(SystemUnderTest system, Workload<?> workload) {
-        return new Chaos(system, workload, (chaos, provider) -> {
-            ChaosRun run = chaos.execute(provider);
-            return run.test().expect() == null ? run : SerialRunExecutor.asExpected(run);
-        });
+        return new Chaos(new PlannedRun(system, workload), PlannedRun.PLAIN);
     }
 
     /**
@@ -95,12 +74,7 @@ public final class Chaos {
     }
 
     private static Chaos sharing(SharedClient client, Workload<?> workload) {
-        return new Chaos(client.system(), workload, (chaos, provider) -> {
-                    try (client) {
-                        return SerialRunExecutor.asExpected(chaos.execute(provider));
-                    }
-                })
-                .strictAssertions(false);
+        return new Chaos(new PlannedRun(client.system(), workload), PlannedRun.closing(client)).strictAssertions(false);
     }
 
     /** Like {@link ChaosContainers#test(Write)}, for a system that Faultline starts. */
@@ -167,7 +141,7 @@ public final class Chaos {
 
     /** Injects at most this many faults of a kind. */
     public Chaos faultLimit(String kind, int most) {
-        settings = settings.withEntry(Setting.FAULT_LIMITS, kind, most);
+        planned.setEntry(Setting.FAULT_LIMITS, kind, most);
         return this;
     }
 
@@ -284,7 +258,7 @@ public final class Chaos {
 
     /** Sets an option of the system or the workload. */
     public Chaos option(String name, String value) {
-        settings = settings.withEntry(Setting.OPTIONS, name, value);
+        planned.setEntry(Setting.OPTIONS, name, value);
         return this;
     }
 
@@ -394,7 +368,7 @@ public final class Chaos {
 
     /** Like {@link #control(String, Block)}, for a control that needs the nodes. */
     public Chaos control(String check, Control control) {
-        return set(Setting.CHECKS, LambdaChecks.withControl(settings.get(Setting.CHECKS), check, control));
+        return set(Setting.CHECKS, LambdaChecks.withControl(settings().get(Setting.CHECKS), check, control));
     }
 
     /** Lets controls run on nodes that outlive the run, such as a test's own containers. The damage stays in them. */
@@ -407,21 +381,21 @@ public final class Chaos {
      * threw. The list must be empty at first, and may not get the value of an add that definitely failed.
      */
     public Chaos effectOnce(String name, Callable<? extends Collection<? extends Number>> list) {
-        return set(Setting.EFFECTS, LambdaChecks.withEffect(settings.get(Setting.EFFECTS), name, true, list));
+        return set(Setting.EFFECTS, LambdaChecks.withEffect(settings().get(Setting.EFFECTS), name, true, list));
     }
 
     /** Like {@link #effectOnce}, but the list may repeat a value. */
     public Chaos effectAtLeastOnce(String name, Callable<? extends Collection<? extends Number>> list) {
-        return set(Setting.EFFECTS, LambdaChecks.withEffect(settings.get(Setting.EFFECTS), name, false, list));
+        return set(Setting.EFFECTS, LambdaChecks.withEffect(settings().get(Setting.EFFECTS), name, false, list));
     }
 
     /** Forbids an effect that was added before even for an add of unknown outcome, unless its value is stored. */
     public Chaos atomicEffect(String name) {
-        return set(Setting.EFFECTS, LambdaChecks.withAtomic(settings.get(Setting.EFFECTS), name));
+        return set(Setting.EFFECTS, LambdaChecks.withAtomic(settings().get(Setting.EFFECTS), name));
     }
 
     private Chaos check(String name, When when, Condition condition) {
-        return set(Setting.CHECKS, LambdaChecks.withCheck(settings.get(Setting.CHECKS), name, when, condition));
+        return set(Setting.CHECKS, LambdaChecks.withCheck(settings().get(Setting.CHECKS), name, when, condition));
     }
 
     /** The expected verdict. It is stored with the run, and {@link #run()} throws an {@link AssertionError} on any other. */
@@ -439,13 +413,13 @@ public final class Chaos {
      * is printed.
      */
     public Chaos seed(long value) {
-        seed = value;
+        planned.seed(value);
         return this;
     }
 
     /** The directory that runs are stored in. Default: {@code results} at the top of the project. */
     public Chaos results(Path folder) {
-        results = folder;
+        planned.results(folder);
         return this;
     }
 
@@ -457,7 +431,7 @@ public final class Chaos {
      * @throws InterruptedException when interrupted
      */
     public ChaosRun run() throws InterruptedException {
-        return launcher.run(this, null);
+        return launcher.run(planned, null);
     }
 
     /**
@@ -467,34 +441,15 @@ public final class Chaos {
      * @throws InterruptedException when interrupted
      */
     public ChaosRun run(Provider provider) throws InterruptedException {
-        return launcher.run(this, provider);
-    }
-
-    ChaosRun execute(@Nullable Provider provider) throws InterruptedException {
-        return SerialRunExecutor.resolveAndExecute(system, test, this::resolve, provider, results);
+        return launcher.run(planned, provider);
     }
 
     TestSettings settings() {
-        return settings;
-    }
-
-    void lacking(Function<List<String>, Map<String, String>> faults) {
-        test.lacking(faults);
+        return planned.settings();
     }
 
     private <T> Chaos set(Setting<T> setting, T value) {
-        settings = OptionNameTranslator.checked(() -> settings.with(setting, value));
+        planned.set(setting, value);
         return this;
-    }
-
-    private dev.faultline.harness.run.Test resolve() {
-        UntestedVersionWarning.warnOnce();
-        long chosen = Optional.ofNullable(seed)
-                .or(() -> Optional.ofNullable(PropertySettings.SEED_OF_METHOD.get()))
-                .or(PropertySettings::seed)
-                .orElseGet(() -> Seed.fresh().value());
-        LaunchRecord again = CallingMethod.again(chosen);
-        return OptionNameTranslator.checked(() -> test.settings(PropertySettings.withRate(settings), Path::toString)
-                .build(new Seed(chosen), again));
     }
 }

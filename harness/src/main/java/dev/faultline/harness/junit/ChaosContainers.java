@@ -19,6 +19,9 @@ import dev.faultline.harness.junit.internal.ProxiedTestContainers;
 import dev.faultline.harness.junit.internal.ScopedCallTrap;
 import dev.faultline.harness.junit.internal.ScopedFaults;
 import dev.faultline.harness.junit.internal.SharedClient;
+import dev.faultline.harness.junit.internal.lock.LeasedLockWorkload;
+import dev.faultline.harness.junit.internal.lock.LeasedLocks;
+import dev.faultline.harness.junit.internal.lock.OwnerThreads;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.plugin.internal.Plugins;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -87,6 +90,12 @@ public final class ChaosContainers {
     @FunctionalInterface
     public interface Acquire {
         boolean acquire(String lock, String owner) throws Exception;
+    }
+
+    /** Starts an owner's lease again, on the thread that acquired the lock, and returns whether the owner still held it. */
+    @FunctionalInterface
+    public interface Renew {
+        boolean renew(String lock, String owner) throws Exception;
     }
 
     /** Releases a lock, on the thread that acquired it. The owner's lease may have ended. */
@@ -241,13 +250,27 @@ public final class ChaosContainers {
     }
 
     /**
-     * Starts a test that no lock has two holders at once. For fencing tokens, pass the workload {@code Lock} to {@code test}.
+     * Starts a test that no lock has two holders at once, and that each is granted again at the end. It stops at the first
+     * violation. For fencing tokens, pass the workload {@code Lock} to {@code test}.
      *
      * @param lease how long the application holds a lock that is not released
      */
     public Chaos lock(Duration lease, Acquire acquire, Release release) {
-        LockContentionLoad load = new LockContentionLoad(lease, acquire, release);
-        return repeat(load).sometimes("a held lock was refused", load::wasContended);
+        return lock(new LeasedLockWorkload(lease, false), new LambdaLocks(acquire, (lock, owner) -> false, release));
+    }
+
+    /** The same for leases that can be renewed. Holders renew after a third of the lease, and some keep a lock for two leases. */
+    public Chaos lock(Duration lease, Acquire acquire, Renew renew, Release release) {
+        return lock(new LeasedLockWorkload(lease, true), new LambdaLocks(acquire, renew, release));
+    }
+
+    private Chaos lock(LeasedLockWorkload workload, LeasedLocks locks) {
+        return test(workload, LeasedLocks.class, settings -> {
+                    workload.beginRun(settings.get(Setting.RECOVERY_TIME));
+                    return new OwnerThreads(locks);
+                })
+                .strictAssertions(true)
+                .stopOnViolation(true);
     }
 
     private static Workload<?> workload(String name) {
@@ -310,15 +333,15 @@ public final class ChaosContainers {
         SharedClient client = new SharedClient(system, workload, type, cluster -> {
             throw new IllegalStateException("the application has not been prepared");
         });
-        return new Chaos(client.system(), workload, (chaos, provider) -> {
+        return new Chaos(new PlannedRun(client.system(), workload), (planned, provider) -> {
             if (provider != null) {
                 throw new IllegalArgumentException(
                         "provider: the containers belong to the test; call run() without one");
             }
             requireNoInjectedFault();
-            AttachedCluster.requireSupported(chaos.settings());
-            client.use(preparation.client(chaos.settings()));
-            return run(chaos, system);
+            AttachedCluster.requireSupported(planned.settings());
+            client.use(preparation.client(planned.settings()));
+            return run(planned, system);
         });
     }
 
@@ -328,13 +351,13 @@ public final class ChaosContainers {
         }
     }
 
-    private static ChaosRun run(Chaos chaos, AttachedSystem system) throws InterruptedException {
+    private static ChaosRun run(PlannedRun planned, AttachedSystem system) throws InterruptedException {
         AttachedCluster cluster = new AttachedCluster(system);
-        TestSettings settings = chaos.settings();
+        TestSettings settings = planned.settings();
         if (settings.get(Setting.FAULTS).isEmpty()
                 && !settings.has(Setting.SCHEDULE)
                 && !CallTrap.areIn(settings.get(Setting.TRAP))) {
-            chaos.faults(FAULTS.toArray(String[]::new));
+            planned.set(Setting.FAULTS, FAULTS);
         }
         boolean wantsLeader = (!settings.isDefault(Setting.TARGETS)
                         && settings.get(Setting.TARGETS).contains("leader"))
@@ -343,11 +366,11 @@ public final class ChaosContainers {
             System.out.println("warning: without ChaosContainers.leader, the faults for the leader hit any container");
         }
         system.requireLeaders(cluster, group -> true);
-        chaos.lacking(kinds ->
+        planned.lacking(kinds ->
                 AttachedCluster.lacking(SerialRunExecutor.source("docker").lacking(kinds)));
         // Without Ryuk, Ctrl-C makes Testcontainers remove the containers under this lock. The verdict must come first.
         synchronized (ResourceReaper.instance()) {
-            ChaosRun run = SerialRunExecutor.asExpected(chaos.execute(cluster));
+            ChaosRun run = SerialRunExecutor.asExpected(planned.execute(cluster));
             cluster.requireHealed();
             return run;
         }

@@ -1,7 +1,6 @@
 package dev.faultline.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.harness.client.BrokerQueues;
 import dev.faultline.harness.client.Write;
@@ -24,23 +23,6 @@ class ShortFormsTest {
         thread.start();
         thread.join();
         task.get();
-    }
-
-    @Test
-    void a_lock_may_be_granted_again_only_after_its_release_or_its_lease() throws Exception {
-        LockContentionLoad careless =
-                new LockContentionLoad(Duration.ofMinutes(10), (lock, owner) -> true, (lock, owner) -> {});
-        careless.write(0);
-        careless.write(14); // The same thread releases the lock.
-        onAnotherThread(careless);
-        assertThatThrownBy(() -> careless.write(21))
-                .hasMessageStartingWith("owner-21 acquired lock-0 while owner-7 held it");
-
-        LockContentionLoad expired =
-                new LockContentionLoad(Duration.ofNanos(1), (lock, owner) -> true, (lock, owner) -> {});
-        expired.write(0);
-        onAnotherThread(expired);
-        assertThat(expired.wasContended()).isFalse();
     }
 
     @Test

@@ -1,10 +1,8 @@
 package dev.faultline.harness.client.internal;
 
-import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.harness.option.Options;
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +26,5 @@ public interface CarriesState {
     /** For how long after one client's successful write the nodes may rightly decline the writes of all others. */
     default Duration longestRefusal(Options options) {
         return Duration.ZERO;
-    }
-
-    /** Describes a node that keeps declining writes within that time although the state gives it no reason. */
-    default Optional<String> groundlessRefusals(History history) {
-        return Optional.empty();
     }
 }

@@ -2,11 +2,17 @@ package dev.faultline.harness.client.internal;
 
 import dev.faultline.harness.operation.Operation;
 import java.util.List;
+import java.util.Set;
 
 /** A workload that can give each trial of a call-point search data of its own, so that a violation points to its trial. */
 public interface HasSingleOperations {
     /** How many consecutive numbers a script may use. */
     int VALUES = 10;
+
+    /** The functions that a search tries although the load never invokes them. */
+    default Set<String> onlyInScripts() {
+        return Set.of();
+    }
 
     /** @param first the first of the numbers that the script may use as keys and values */
     Script script(String function, long first);

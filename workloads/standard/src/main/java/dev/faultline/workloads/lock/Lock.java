@@ -13,6 +13,7 @@ import dev.faultline.harness.client.Locks;
 import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.CarriesState;
+import dev.faultline.harness.client.internal.ChecksFinalService;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Completion;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * violation otherwise.
  */
 @NeedsClient(Locks.Offered.class)
-public final class Lock implements Workload<LockClient>, CarriesState {
+public final class Lock implements Workload<LockClient>, CarriesState, ChecksFinalService {
     private static final Operation READ = Operation.of("read");
     private static final long LEASE_SECONDS_MIN = 2;
 
@@ -187,7 +188,7 @@ public final class Lock implements Workload<LockClient>, CarriesState {
     }
 
     @Override
-    public Optional<String> groundlessRefusals(History history) {
+    public Optional<String> finalOutage(History history, Options options) {
         return UnusedLocks.refusals(history);
     }
 }

@@ -66,6 +66,9 @@ final class TrialClients {
         if (all.isEmpty()) {
             throw new SearchEnded("the workload " + workload.name() + " does not declare its functions");
         }
+        if (workload instanceof HasSingleOperations scripted) {
+            all.addAll(scripted.onlyInScripts());
+        }
         return all.stream().sorted(Comparator.comparing(this::isRead)).toList();
     }
 

@@ -1,6 +1,6 @@
 package dev.faultline.harness.run.internal.verdict;
 
-import dev.faultline.harness.client.internal.CarriesState;
+import dev.faultline.harness.client.internal.ChecksFinalService;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.store.internal.EvidenceTableRecord.Period;
@@ -89,10 +89,11 @@ final class EvidenceTableRules {
 
     /** The table takes a refusal for service while another client's write may explain it. Only the workload knows whether it does. */
     static List<RuleResult> refusalsHadReasons(StoredRun run) {
-        return run.workload() instanceof CarriesState state
+        return run.workload() instanceof ChecksFinalService ending
+                        && run.faults().recovery() != null
                 ? RuleResult.doubts(
                         Cause.OUTAGE_AFTER_FAULTS,
-                        state.groundlessRefusals(run.window().history()).stream())
+                        ending.finalOutage(run.window().history(), run.options()).stream())
                 : List.of();
     }
 

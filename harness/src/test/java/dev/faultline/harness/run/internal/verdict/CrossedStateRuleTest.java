@@ -9,6 +9,7 @@ import dev.faultline.harness.client.Service;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.Workload.Shape;
 import dev.faultline.harness.client.internal.CarriesState;
+import dev.faultline.harness.client.internal.ChecksFinalService;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Generators;
 import dev.faultline.harness.option.Options;
@@ -34,7 +35,7 @@ class CrossedStateRuleTest {
     private static final EvidenceTableRecord TABLE = new EvidenceTableRecord(
             List.of(new Period(Phase.START, List.of(), 0, 1, Result.SERVED, "", List.of())), List.of(), false, true);
 
-    private record Stateful(String name) implements Workload<Service>, CarriesState {
+    private record Stateful(String name) implements Workload<Service>, CarriesState, ChecksFinalService {
         @Override
         public Generator operations(Shape shape, Options options) {
             return Generators.then();
@@ -46,7 +47,7 @@ class CrossedStateRuleTest {
         }
 
         @Override
-        public Optional<String> groundlessRefusals(History history) {
+        public Optional<String> finalOutage(History history, Options options) {
             return history.operations().stream()
                     .filter(operation -> !operation.isOk())
                     .map(operation -> operation.node() + " declines without a reason")

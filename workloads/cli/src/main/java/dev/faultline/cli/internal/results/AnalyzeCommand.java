@@ -10,6 +10,7 @@ import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.junit.internal.AttachedCluster;
 import dev.faultline.harness.junit.internal.LambdaWorkload;
+import dev.faultline.harness.junit.internal.lock.LeasedLockWorkload;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Index;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -84,15 +86,19 @@ public final class AnalyzeCommand implements Callable<Integer> {
 
     /** What it takes to check a stored run again. */
     record Parts(SystemUnderTest system, Workload<?> workload, Options options) {
+        private static final List<Workload<?>> ONLY_IN_JUNIT = List.of(new LambdaWorkload(), new LeasedLockWorkload());
+
         static Parts of(RunFolder folder, TestRecord test, ClassPathOption known) {
             SystemUnderTest system =
                     Files.exists(folder.system()) || test.provider().equals(AttachedCluster.NAME)
                             ? RecordedSystem.of(test)
                             : Words.lookUp("test.json, system", "system", test.system(), known.namedSystems());
-            Workload<?> lambda = new LambdaWorkload();
-            Workload<?> workload = test.workload().equals(lambda.name())
-                    ? known.workloads().getOrDefault(lambda.name(), lambda)
-                    : Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads());
+            Workload<?> workload = ONLY_IN_JUNIT.stream()
+                    .filter(own -> own.name().equals(test.workload())
+                            && !known.workloads().containsKey(own.name()))
+                    .findAny()
+                    .orElseGet(
+                            () -> Words.lookUp("test.json, workload", "workload", test.workload(), known.workloads()));
             return new Parts(
                     system, workload, AnalyzeCommand.options(test, LaunchRecord.read(folder, test), system, workload));
         }
