@@ -54,6 +54,7 @@ class SettingsSchemaTest {
             "client: {register: {@ read: {@ request: 'GET /{key}', absent: 404},"
                     + " write: {@ request: 'PUT /{key}/{value}'},"
                     + " cas: {@ request: 'PUT /{key}/{old}/{value}', rejected: 409}}}",
+            "client: {journey: {@ steps: [{@ request: POST /}, GET /]}}",
             "client: {counter: {@ add: {@ request: 'POST /{key}'}, read: {@ request: 'GET /{key}'}}}",
             "client: {bank: {@ open: {@ request: 'POST / {balances}'}, read: {@ request: GET /},"
                     + " transfer: {@ request: 'POST /{from}/{to}/{amount}', rejected: 409}}}",
@@ -97,9 +98,20 @@ class SettingsSchemaTest {
         assertThat(keysIn(catchIllegalArgumentException(() -> onKubernetes(selecting))))
                 .isEqualTo(keys(pods));
         compared.add(pods);
+        compared.add(effectOfJourney());
         assertThat(compared)
                 .as("MAPPINGS has every mapping")
                 .containsAll(closed(Schema.ROOT).toList());
+    }
+
+    /** A request and a command have different keys. */
+    private JsonNode effectOfJourney() {
+        String client = "client: {journey: {steps: [POST /, GET /], effects: {mails: {unknown: 1, in: db, %s}}}}";
+        Set<String> keys = keysOfParser(compose(client.formatted("request: GET /")));
+        keys.addAll(keysOfParser(compose(client.formatted("run: ls"))));
+        JsonNode effect = Schema.ROOT.at("/$defs/journey-effect");
+        assertThat(keys).isEqualTo(keys(effect));
+        return effect;
     }
 
     @ParameterizedTest
@@ -221,6 +233,9 @@ class SettingsSchemaTest {
     /** The schema of the mapping that has the unknown key. */
     private static JsonNode around(JsonNode reference, JsonNode value) {
         JsonNode schema = Schema.resolved(reference);
+        if (value.isArray()) {
+            return around(schema.get("items"), value.findParent("unknown"));
+        }
         JsonNode mapping = Stream.concat(Stream.of(schema), schema.path("oneOf").valueStream())
                 .map(Schema::resolved)
                 .filter(form -> form.has("additionalProperties"))

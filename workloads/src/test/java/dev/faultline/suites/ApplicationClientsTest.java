@@ -51,7 +51,7 @@ class ApplicationClientsTest {
                 refused.add(workload.name());
             }
         }
-        assertThat(refused).containsExactlyInAnyOrder("index", "probe", "ranges");
+        assertThat(refused).containsExactlyInAnyOrder("index", "journey", "probe", "ranges");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.faultline.hunt.internal;
 import dev.faultline.checkers.internal.SettingException;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.IdleJourney;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.cluster.Topology;
@@ -29,6 +30,7 @@ import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.internal.HuntScope.AllowedFault;
 import dev.faultline.hunt.internal.HuntScope.Check;
 import dev.faultline.systems.simulated.LockStep;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -110,13 +113,23 @@ public record ClaimedGuarantees(
      */
     public HuntScope scope(SystemUnderTest system, Map<String, Workload<?>> known, ProviderSource provider) {
         List<String> leftOut = new ArrayList<>();
-        List<Check> checks = checks(system, known, leftOut);
         List<Integer> sizes = nodeCounts(system);
+        List<Check> checks = withUsableJourney(
+                checks(system, known, leftOut),
+                journey -> new TestBuilder(system, journey).provider(provider),
+                leftOut);
         List<String> aims = targets.isEmpty() ? TestSettings.DEFAULTS.get(Setting.TARGETS) : targets;
         checks.forEach(check -> builder(system, check, sizes.get(0), provider).build(new Seed(0)));
         TestBuilder builder =
                 builder(system, checks.get(0), sizes.get(0), provider).targets(aims);
         builder.build(new Seed(0));
+        if (checks.get(0).isJourney()) {
+            leftOut.add("random faults, crash points and availability: they need another workload than journey");
+            HuntScope.Reach none = new HuntScope.Reach(true, List.of(), List.of(), false, Map.of());
+            List<AllowedFault> atCalls =
+                    TierRoundPlanner.atCalls(faults(system, builder, List.of(), new ArrayList<>()));
+            return new HuntScope(system, checks, atCalls, aims, sizes, leftOut, none, false);
+        }
         boolean judges = !safetyOnly && sizes.get(0) > 1 && SpareMembers.areDeclaredBy(system);
         if (!judges && sizes.get(0) > 1) {
             leftOut.add(
@@ -143,6 +156,30 @@ public record ClaimedGuarantees(
             }
         }
         return scope;
+    }
+
+    /** Moves a journey to the end. One that cannot be searched is left out, unless it was named or nothing else remains. */
+    private List<Check> withUsableJourney(
+            List<Check> checks, Function<Workload<?>, TestBuilder> testOf, List<String> leftOut) {
+        List<Check> usable = new ArrayList<>(checks);
+        usable.removeIf(Check::isJourney);
+        for (Check journey : checks.stream().filter(Check::isJourney).toList()) {
+            try {
+                testOf.apply(journey.workload())
+                        .settings(
+                                TestSettings.DEFAULTS.with(Setting.TRAP, List.of(TierRoundPlanner.RACES)),
+                                Path::toString)
+                        .build(new Seed(0));
+                usable.add(journey);
+            } catch (IllegalArgumentException e) {
+                String obstacle = "journey cannot be searched (" + e.getMessage() + ")";
+                if (usable.isEmpty() || !workloads.isEmpty()) {
+                    throw new SettingException("--workload", obstacle);
+                }
+                leftOut.add(obstacle);
+            }
+        }
+        return usable;
     }
 
     static boolean bringsImages(String fault) {
@@ -317,7 +354,7 @@ public record ClaimedGuarantees(
     }
 
     private static TestBuilder builder(SystemUnderTest system, Check check, int nodes, ProviderSource provider) {
-        TestBuilder test = new TestBuilder(system, check.workload())
+        TestBuilder test = new TestBuilder(system, IdleJourney.inPlaceOf(check.workload()))
                 .provider(provider)
                 .lacking(provider::lacking)
                 .nodes(nodes)

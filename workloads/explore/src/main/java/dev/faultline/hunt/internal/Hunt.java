@@ -197,7 +197,9 @@ public final class Hunt {
             }
         }
         boolean inTime = planned == 0 || timeLeft().compareTo(Duration.ZERO) > 0;
-        return !stopped && (planner.pointSearches.mustConfirm() || (planned < limits.rounds() && inTime));
+        return !stopped
+                && planner.hasNext()
+                && (planner.pointSearches.mustConfirm() || (planned < limits.rounds() && inTime));
     }
 
     private synchronized Duration timeLeft() {

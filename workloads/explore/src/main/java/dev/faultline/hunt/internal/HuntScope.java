@@ -2,9 +2,11 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ReadsBack;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.Aim;
 import dev.faultline.harness.fault.FaultKind;
+import dev.faultline.harness.fault.internal.call.CallEffect;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.resolve.FaultTimingOptions;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 /**
  * What a hunt may try: the guarantees that the system claims, and the faults under which it claims them.
  *
+ * @param checks a journey comes last
  * @param targets the nodes that faults may affect, as values of {@code --targets}
  * @param nodeCounts the cluster sizes to draw from; a size that is listed twice is twice as likely
  * @param leftOut the workloads and faults that the hunt does not try, each with the reason
@@ -52,6 +55,9 @@ public record HuntScope(
     /** A plain test within this scope. */
     public Test sample(RoundResolver tests, Seed seed) {
         Check check = checks.get(0);
+        if (hasOnlyJourney()) {
+            return tests.of(check.name(), TierRoundPlanner.search(this, check, tests.common()), Map.of(), seed);
+        }
         int nodes = nodeCounts.get(0);
         RoundLoad load = new RoundLoad(check.name(), nodes, check.workload().group(nodes), 1, 1, check.options());
         return tests.of(check.name(), load.applyTo(tests.common()), Map.of(), seed);
@@ -82,6 +88,16 @@ public record HuntScope(
         static String word(TrapEffect effect) {
             return "trap:" + effect.word();
         }
+    }
+
+    /** Whether the hunt consists of one search, because a journey takes part in no other round. */
+    public boolean hasOnlyJourney() {
+        return checks.stream().allMatch(Check::isJourney);
+    }
+
+    boolean isJourney(String workload) {
+        return checks.stream()
+                .anyMatch(check -> check.isJourney() && check.name().equals(workload));
     }
 
     /** The same scope with traps in place of crash images. */
@@ -194,6 +210,10 @@ public record HuntScope(
             return workload.name();
         }
 
+        boolean isJourney() {
+            return workload instanceof ReplaysJourney;
+        }
+
         /** Whether the user has named the guarantee that this workload checks, by its option {@code consistency}. */
         boolean isNamed() {
             return options.containsKey("consistency");
@@ -209,6 +229,7 @@ public record HuntScope(
      */
     public record AllowedFault(String word, FaultKind kind, boolean maintenance, boolean byDefault) {
         static final String DEAD_CONNECTIONS = "connection:dead";
+        static final String RESETS = "connection:reset";
 
         /** Whether its damage stays after the heal, so that several such faults could ruin a majority. */
         boolean lasts() {
@@ -231,6 +252,9 @@ public record HuntScope(
         /** Whether a fault that a run recorded with this kind and shape is one of these. */
         boolean covers(String recordedKind, String shape) {
             String unaimed = word.split("@", 2)[0];
+            if (recordedKind.equals(CallEffect.RESET.word())) {
+                return word.equals(RESETS);
+            }
             return TrapEffect.ofShape(shape).isEmpty()
                     && List.of(recordedKind.split("\\+", -1)).contains(kind.name())
                     && (unaimed.contains(":")

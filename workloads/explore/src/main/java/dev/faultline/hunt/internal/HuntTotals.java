@@ -132,6 +132,11 @@ public final class HuntTotals {
                     : List.of();
             return new Finding(round, shown, strict, 1, true, null, diagnosis.get());
         }
+        JourneyFindings ofJourney = JourneyFindings.of(round, shown, scope);
+        if (!ofJourney.findings().isEmpty()) {
+            // The search has repeated each of them already.
+            return new Finding(round, shown, optional, 1, true, null, ofJourney.cause());
+        }
         Optional<CallPointsRecord.Violation> atCalls = Optional.ofNullable(round.run())
                 .flatMap(run -> CallPointsRecord.read(new RunFolder(Path.of(run))))
                 .map(CallPointsRecord::violation);
@@ -248,6 +253,14 @@ public final class HuntTotals {
             return Optional.of(
                     "round " + suspicious.number() + " may have had an outage or lost data: " + suspicious.reason());
         }
+        for (RoundResult round : listed) {
+            if (scope.isJourney(round.workload()) && !round.isConclusive()) {
+                return Optional.of("the journey in round " + round.number() + " was inconclusive"
+                        + (round.violated()
+                                ? " beyond its known symptoms; raise --budget, or run its own test for the details"
+                                : ": " + round.reason()));
+            }
+        }
         Optional<String> ofImages = images.doubt(pairs.hasCutPower());
         if (ofImages.isPresent()) {
             return ofImages;
@@ -293,6 +306,7 @@ public final class HuntTotals {
     private List<String> withoutFaults() {
         return names(workloads, tally -> tally.conclusive() > 0).stream()
                 .filter(name -> scope.judgesAvailability() && !scope.faults().isEmpty() && !metFaults.contains(name))
+                .filter(name -> !scope.isJourney(name))
                 .toList();
     }
 

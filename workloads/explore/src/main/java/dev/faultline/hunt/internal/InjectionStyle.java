@@ -60,11 +60,14 @@ enum InjectionStyle {
 
     /** Its share of the rounds relative to other styles; 0 if the allowed faults do not make such a round. */
     int weight(HuntScope scope) {
+        if (scope.hasOnlyJourney() && this != CALL_POINTS) {
+            return 0;
+        }
         boolean oneNode = scope.nodeCounts().equals(List.of(1));
         int kinds = faults(scope).size();
         boolean realTime = scope.reach().realTime();
         return switch (this) {
-            case CALL_POINTS -> TierRoundPlanner.hasTiers(scope) ? weight : 0;
+            case CALL_POINTS -> TierRoundPlanner.searches(scope) ? weight : 0;
             case LINKS -> TierRoundPlanner.linkFaults(scope).isEmpty() ? 0 : weight;
             case CRASH_IMAGES -> scope.reach().imageShapes().isEmpty() ? 0 : weight;
             case CRASH_POINTS -> !realTime || scope.reach().traps().isEmpty() || !mayHitAny(scope) ? 0 : weight;

@@ -117,17 +117,18 @@ final class RoundPlanner {
         this.simulated = new SimulatedRoundPlanner(scope, lessons, tests.choosesLatency());
         this.cluster = new ClusterRoundPlanner(scope, lessons);
         this.traps = new RareTrapChooser(scope);
-        this.checks = scope.checks().stream()
+        List<Check> all = scope.checks().stream()
                 .sorted(Comparator.comparingInt(check -> isMain(check) ? MAIN.indexOf(check.name()) : MAIN.size()))
                 .toList();
-        this.tiers = new TierRoundPlanner(scope, checks, budget);
+        this.checks = all.stream().filter(check -> !check.isJourney()).toList();
+        this.tiers = new TierRoundPlanner(scope, all, budget);
         this.images = new CrashImageRoundPlanner(scope, budget);
         this.pointSearches = new CrashPointRoundPlanner(
                 scope,
                 checks.stream()
                         .filter(check -> DURABLE.contains(check.name()))
                         .findFirst()
-                        .orElse(checks.get(0)),
+                        .orElse(all.get(0)),
                 images.laterBudget());
     }
 
@@ -151,6 +152,11 @@ final class RoundPlanner {
             }
         }
         traps.learn(result.observed());
+    }
+
+    /** Whether another round can be planned. */
+    boolean hasNext() {
+        return planned == 0 || !scope.hasOnlyJourney();
     }
 
     /** @param left what remains of the budget */
@@ -183,6 +189,9 @@ final class RoundPlanner {
                     new Seed(seed.fork("round").fork(planned).dice().below(SEEDS)));
             return Optional.of(new Round(planned, InjectionStyle.CALL_POINTS, test, RunWatch.NOBODY, Map.of()));
         } catch (IllegalArgumentException e) {
+            if (scope.hasOnlyJourney()) {
+                throw e;
+            }
             LOG.info("the hunt searches no call points: {}", e.getMessage());
             return Optional.empty();
         }

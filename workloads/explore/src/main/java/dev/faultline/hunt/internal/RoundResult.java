@@ -154,10 +154,16 @@ public record RoundResult(
                 outcome.command(),
                 null,
                 symptoms,
-                verdict.findings().stream().limit(1).anyMatch(found -> found.kind() == VerdictKind.UNKNOWN),
+                isUndecided(verdict, scope.isJourney(test.workload().name())),
                 outcome.seconds(),
                 checked && scope.reach().realTime() ? FailedStarts.read(folder).remarks() : List.of(),
                 observed);
+    }
+
+    /** A journey has only one round, so its known findings must not hide the trials that it has left open. */
+    static boolean isUndecided(VerdictRecord verdict, boolean journey) {
+        return verdict.findings().stream().limit(1).anyMatch(found -> found.kind() == VerdictKind.UNKNOWN)
+                || (journey && !Symptoms.ofDoubts(verdict).isEmpty());
     }
 
     private static boolean failedAtCall(RunFolder folder) {

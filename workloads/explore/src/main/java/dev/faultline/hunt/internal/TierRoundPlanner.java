@@ -6,6 +6,7 @@ import dev.faultline.harness.run.internal.settings.InitialNodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
+import dev.faultline.hunt.internal.HuntScope.AllowedFault;
 import dev.faultline.hunt.internal.HuntScope.Check;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,6 +22,8 @@ final class TierRoundPlanner {
     /** A shorter search would hardly get beyond its observations. */
     private static final Duration SEARCH_MIN = Duration.ofSeconds(30);
 
+    static final String RACES = "race " + CallTrap.EVERY_WRITE;
+
     private final HuntScope scope;
     private final Deque<Check> unsearched;
     private final Duration laterBudget;
@@ -30,21 +33,46 @@ final class TierRoundPlanner {
         // set-full has the operations of set.
         boolean hasSet = checks.stream().anyMatch(check -> check.name().equals("set"));
         unsearched = checks.stream()
-                .filter(check -> hasTiers(scope) && !(hasSet && check.name().equals("set-full")))
+                .filter(check -> check.isJourney()
+                        || (hasTiers(scope) && !(hasSet && check.name().equals("set-full"))))
                 .collect(Collectors.toCollection(ArrayDeque::new));
-        laterBudget =
-                Collections.max(List.of(budget.dividedBy(2), RoundPlanner.TYPICAL_ROUND.multipliedBy(checks.size())));
+        long later = checks.stream().filter(check -> !check.isJourney()).count();
+        laterBudget = later == 0
+                ? Duration.ZERO
+                : Collections.max(List.of(budget.dividedBy(2), RoundPlanner.TYPICAL_ROUND.multipliedBy(later)));
     }
 
-    static boolean hasTiers(HuntScope scope) {
+    static boolean searches(HuntScope scope) {
+        return hasTiers(scope) || scope.checks().stream().anyMatch(Check::isJourney);
+    }
+
+    /** The part of these faults that a search injects. */
+    static List<AllowedFault> atCalls(List<AllowedFault> faults) {
+        List<AllowedFault> used = new ArrayList<>(faults);
+        used.removeIf(fault -> !fault.kind().name().equals("kill"));
+        faults.stream()
+                .filter(fault -> includes(fault, AllowedFault.RESETS))
+                .findFirst()
+                .ifPresent(fault -> used.add(new AllowedFault(AllowedFault.RESETS, fault.kind(), false, true)));
+        return used;
+    }
+
+    private static boolean includes(AllowedFault fault, String word) {
+        return (word + ":").startsWith(fault.word() + ":");
+    }
+
+    private static boolean hasTiers(HuntScope scope) {
         return !links(scope).isEmpty();
     }
 
     private record Call(Topology.Group caller, Topology.Group callee) {}
 
+    private static Topology topology(HuntScope scope) {
+        return scope.system().topology(InitialNodeNames.of(scope.nodeCounts().get(0)));
+    }
+
     private static List<Call> links(HuntScope scope) {
-        Topology topology =
-                scope.system().topology(InitialNodeNames.of(scope.nodeCounts().get(0)));
+        Topology topology = topology(scope);
         return topology.groups().stream()
                 .filter(any -> scope.reach().realTime())
                 .flatMap(caller -> caller.calls().stream()
@@ -56,7 +84,7 @@ final class TierRoundPlanner {
 
     /** Whether the user has allowed this fault, without a target of its own, on all of the group. */
     private static boolean allows(HuntScope scope, String word, Topology.Group group) {
-        return scope.faults().stream().anyMatch(fault -> (word + ":").startsWith(fault.word() + ":"))
+        return scope.faults().stream().anyMatch(fault -> includes(fault, word))
                 && scope.hittable(scope.nodeCounts().get(0)).containsAll(group.nodes());
     }
 
@@ -74,15 +102,26 @@ final class TierRoundPlanner {
         return words;
     }
 
-    /** Returns empty once each workload has had its search, or half of the budget is spent. */
+    /** Returns empty once each workload has had its search, or half of the budget is spent. A journey alone gets all of it. */
     Optional<CrashPointRoundPlanner.Plan> next(TestSettings common, Duration budgetLeft) {
         long left = budgetLeft.minus(laterBudget).toSeconds();
-        if (unsearched.isEmpty() || left < SEARCH_MIN.toSeconds()) {
+        if (unsearched.isEmpty() || (left < SEARCH_MIN.toSeconds() && !scope.hasOnlyJourney())) {
             return Optional.empty();
         }
+        Check check = unsearched.remove();
+        TestSettings settings =
+                search(scope, check, common).with(Setting.TIME_LIMIT, Duration.ofSeconds(Math.max(1, left)));
+        return Optional.of(new CrashPointRoundPlanner.Plan(check, settings, CrashTrialsRecord.Earlier.NOTHING));
+    }
+
+    /** A search with all effects that the scope allows. A journey is searched even if no group declares its calls. */
+    static TestSettings search(HuntScope scope, Check check, TestSettings common) {
         // A race needs no fault, so it is always allowed.
-        List<String> traps = new ArrayList<>(List.of("race " + CallTrap.EVERY_WRITE));
-        if (links(scope).stream().allMatch(link -> allows(scope, "connection:reset", link.callee))) {
+        List<String> traps = new ArrayList<>(List.of(RACES));
+        List<Topology.Group> callees = hasTiers(scope)
+                ? links(scope).stream().map(Call::callee).toList()
+                : topology(scope).groups();
+        if (callees.stream().allMatch(callee -> allows(scope, AllowedFault.RESETS, callee))) {
             traps.add("reset " + CallTrap.EVERY_WRITE);
         }
         List<String> killable = scope.mayKillAny()
@@ -94,12 +133,9 @@ final class TierRoundPlanner {
         if (!killable.isEmpty()) {
             traps.add("kill " + CallTrap.EVERY_WRITE);
         }
-        Check check = unsearched.remove();
-        TestSettings settings = common.with(Setting.TRAP, traps)
+        return common.with(Setting.TRAP, traps)
                 .with(Setting.TARGETS, killable.isEmpty() ? scope.targets() : killable)
                 .with(Setting.NODES, scope.nodeCounts().get(0))
-                .with(Setting.OPTIONS, check.options())
-                .with(Setting.TIME_LIMIT, Duration.ofSeconds(left));
-        return Optional.of(new CrashPointRoundPlanner.Plan(check, settings, CrashTrialsRecord.Earlier.NOTHING));
+                .with(Setting.OPTIONS, check.options());
     }
 }

@@ -3,11 +3,14 @@ package dev.faultline.hunt.internal;
 import static dev.faultline.hunt.internal.Hunts.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
+import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.CheckResultRecord;
 import dev.faultline.harness.store.internal.CheckResultRecord.Outcome;
 import dev.faultline.harness.store.internal.CheckResultRecord.Phase;
 import dev.faultline.harness.store.internal.CheckResultRecord.When;
+import dev.faultline.workloads.register.Register;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -51,6 +54,33 @@ class HuntTotalsTest {
                 .isEqualTo("valid");
         assertThat(hunt.verdict()).isEqualTo("valid");
         assertThat(hunt.notCovered()).contains("checks that held in no conclusive round: \"a retry\"");
+    }
+
+    @Test
+    void a_hunt_passes_only_if_its_journey_was_conclusive() {
+        HuntTotals passed = new HuntTotals(Hunts.withJourney(), ResumedHunt.NONE);
+        passed.add(result("journey", "call-points", "valid", 100, 1));
+        HuntTotals cut = new HuntTotals(Hunts.withJourney(new Register()), ResumedHunt.NONE);
+        List.of(result("journey", "call-points", "unknown", 100, 1), GOOD, GOOD).forEach(cut::add);
+
+        HuntRecord alone = passed.record(1, "hunt", 1, null, List.of());
+        assertThat(alone.verdict()).isEqualTo("valid");
+        assertThat(alone.notCovered()).isEmpty();
+        assertThat(cut.record(1, "hunt", 1, null, List.of()).sentence())
+                .isEqualTo("the journey in round 1 was inconclusive: why");
+    }
+
+    @Test
+    void the_findings_of_a_journey_do_not_hide_its_doubts() {
+        for (boolean doubts : List.of(true, false)) {
+            Map<String, Object> details =
+                    doubts ? Map.of(AnomalyKinds.UNDECIDED, "a trial was not finished") : Map.of();
+            List<VerdictRecord.Found> found = List.of(new VerdictRecord.Found("journey", "invalid", "why", details));
+
+            assertThat(RoundResult.isUndecided(
+                            new VerdictRecord("invalid", "why", List.of(), found, List.of(), Map.of(), 0), true))
+                    .isEqualTo(doubts);
+        }
     }
 
     @Test

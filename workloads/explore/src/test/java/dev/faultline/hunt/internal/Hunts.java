@@ -9,11 +9,13 @@ import dev.faultline.sim.SimulationSource;
 import dev.faultline.systems.leader.SingleLeader;
 import dev.faultline.workloads.append.Append;
 import dev.faultline.workloads.bank.Bank;
+import dev.faultline.workloads.journey.Journey;
 import dev.faultline.workloads.register.Register;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Scopes and round results for tests. */
 final class Hunts {
@@ -28,6 +30,22 @@ final class Hunts {
 
     static HuntScope scope() {
         return scope(List.of(), Map.of(), List.of());
+    }
+
+    /** A journey beside these workloads, with kills. */
+    static HuntScope withJourney(Workload<?>... others) {
+        HuntScope base = scope(List.of(), Map.of(), List.of("kill"));
+        return new HuntScope(
+                base.system(),
+                Stream.concat(Stream.of(others), Stream.of(new Journey()))
+                        .map(workload -> new HuntScope.Check(workload, Map.of()))
+                        .toList(),
+                base.faults(),
+                base.targets(),
+                base.nodeCounts(),
+                List.of(),
+                new HuntScope.Reach(true, List.of(), List.of(), false, Map.of()),
+                false);
     }
 
     static HuntScope withTraps(boolean firstStart, TrapEffect... effects) {

@@ -66,12 +66,31 @@ class RoundPlannerTest {
         };
         RoundPlanner planner = new RoundPlanner(scope, recorder, new Seed(seed), Duration.ZERO, outcome -> false);
         Stream.of(learned).forEach(planner::learn);
-        for (int i = 0; i < rounds; i++) {
+        for (int i = 0; i < rounds && planner.hasNext(); i++) {
             RoundPlanner.Round round = planner.next(Duration.ofHours(1));
             Outcome passed = new Outcome(0, "valid", "", List.of(), 0, 0, false, "run", 0, null);
             round.search().over(round.test(), new RunFolder(Path.of("no such run")), passed);
         }
         return asked;
+    }
+
+    @Test
+    void a_journey_has_one_search_and_no_other_round() {
+        List<List<String>> rounds = plan(Hunts.withJourney(new Register()), 1);
+
+        assertThat(rounds.get(0)).contains("journey", "race every-write", "kill every-write");
+        assertThat(rounds.subList(1, ROUNDS)).allMatch(round -> round.contains("register"));
+    }
+
+    @Test
+    void a_journey_alone_gets_the_whole_budget_and_ends_the_hunt() {
+        HuntScope scope = Hunts.withJourney();
+        Duration budget = Duration.ofSeconds(20);
+
+        assertThat(plan(scope, 1)).hasSize(1);
+        assertThat(new TierRoundPlanner(scope, scope.checks(), budget).next(TestSettings.DEFAULTS, budget))
+                .map(plan -> plan.settings().get(Setting.TIME_LIMIT))
+                .contains(budget);
     }
 
     private static List<String> values(List<List<String>> rounds, String option) {

@@ -28,9 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole runs of the workloads that HTTP cannot declare, on virtual time, against a correct store and broken ones. */
 class BrokenStoresTest {
-    /** The matrix of the broken HTTP store covers these. */
+    /** The matrix of the broken HTTP store covers these, except for the journey, which has a broken application of its own. */
     private static final Set<String> OVER_HTTP =
-            Set.of("set", "set-full", "register", "counter", "bank", "queue", "unique-ids", "probe");
+            Set.of("set", "set-full", "register", "counter", "bank", "queue", "unique-ids", "probe", "journey");
 
     /**
      * For each workload, the defects that must be INVALID with default options. Those marked with ? must be UNKNOWN, and

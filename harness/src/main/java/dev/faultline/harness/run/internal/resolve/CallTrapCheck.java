@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.resolve;
 
+import dev.faultline.checkers.internal.SettingException;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.cluster.Capability;
@@ -84,8 +85,10 @@ final class CallTrapCheck {
     /** Only a search can drive a journey. */
     static void requireTrapForJourney(TestSettings settings, Workload<?> workload) {
         if (workload instanceof ReplaysJourney && !CallTrap.areIn(settings.get(Setting.TRAP))) {
-            throw new IllegalArgumentException(OPTION + ": the workload journey needs " + CallTrap.EVERY_WRITE + ", "
-                    + CallTrap.EVERY_CALL + " or a trap at a named call, and takes no other faults");
+            throw new SettingException(
+                    "--workload",
+                    "journey runs only with traps at calls, as in run --trap " + CallTrap.EVERY_WRITE
+                            + "; any other test needs another workload under client, such as set or probe");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.faultline.cli.internal.options;
 
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.internal.OptionalLibrary;
 import dev.faultline.harness.option.Words;
@@ -119,7 +120,7 @@ public final class ClassPathOption {
 
     /**
      * The workload of a test that names none. It runs on all of these systems: {@code register} or {@code set} if
-     * possible, and {@code probe}, which checks no data, only if nothing else runs.
+     * possible, and {@code probe}, which checks no data, only if nothing else runs under random faults. A journey comes last.
      *
      * @throws IllegalArgumentException in one line if there is none
      */
@@ -130,7 +131,7 @@ public final class ClassPathOption {
                     case "register" -> 0;
                     case "set" -> 1;
                     case "probe" -> 3;
-                    default -> 2;
+                    default -> workload instanceof ReplaysJourney ? 4 : 2;
                 }))
                 .orElseThrow(() -> new IllegalArgumentException("--workload: no workload runs on "
                         + systems.stream().map(SystemUnderTest::name).collect(Collectors.joining(" and "))));

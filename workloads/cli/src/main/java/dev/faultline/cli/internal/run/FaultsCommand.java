@@ -5,6 +5,7 @@ import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.Lacking;
@@ -31,6 +32,7 @@ import dev.faultline.harness.time.Seed;
 import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -224,11 +226,8 @@ public final class FaultsCommand implements Callable<Integer> {
         ProviderSource source = classPath.defaultProvider(resolved);
         Workload<?> workload = classPath.workloads().values().stream()
                 .filter(candidate -> candidate.canBeTriedOn(resolved))
-                .filter(candidate -> candidate.name().equals("register"))
-                .findFirst()
-                .or(() -> classPath.workloads().values().stream()
-                        .filter(candidate -> candidate.canBeTriedOn(resolved))
-                        .findFirst())
+                .min(Comparator.comparingInt(candidate ->
+                        candidate.name().equals("register") ? 0 : candidate instanceof ReplaysJourney ? 2 : 1))
                 .orElseThrow(() -> new IllegalArgumentException("--system: no workload runs on " + system));
         TestBuilder builder = new TestBuilder(resolved, workload)
                 .provider(source)

@@ -43,6 +43,7 @@ import dev.faultline.hunt.internal.HuntRecord.Finding;
 import dev.faultline.hunt.internal.HuntRecord.Shrunk;
 import dev.faultline.hunt.internal.HuntScope;
 import dev.faultline.hunt.internal.HuntTotals;
+import dev.faultline.hunt.internal.JourneyFindings;
 import dev.faultline.hunt.internal.KeptClusters;
 import dev.faultline.hunt.internal.Outages;
 import dev.faultline.hunt.internal.ResumedHunt;
@@ -350,6 +351,9 @@ final class HuntSession {
             CrashImagePicture.startScript(image, folder(finding.round()))
                     .ifPresent(start -> console.command("start:  sh " + Words.inShell(start.toString())));
         }
+        JourneyFindings.of(finding.round(), finding.symptoms(), scope)
+                .tests(folder(finding.round()))
+                .forEach(test -> console.command("test:   " + test));
         console.line("report: " + folder(finding.round()).report());
         console.command("again:  " + commandOf(folder(finding.round())));
         printSmallest(finding.round(), finding.shrunk());
@@ -376,6 +380,7 @@ final class HuntSession {
                 !record.rounds().isEmpty() && record.rounds().stream().allMatch(RoundResult::crashed);
         if (finding == null
                 && !neverRan
+                && !scope.hasOnlyJourney()
                 && limits.rounds() != Integer.MAX_VALUE
                 && ended < limits.rounds()
                 && !GracefulShutdown.isEnding()) {

@@ -1,7 +1,6 @@
 package dev.faultline.cli.internal.run;
 
 import dev.faultline.checkers.internal.OptionValueParser;
-import dev.faultline.checkers.internal.journey.JourneyChecker;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ConsistencyOption;
@@ -10,6 +9,7 @@ import dev.faultline.cli.internal.url.UrlSystem;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.option.internal.TimeLimitException;
@@ -233,7 +233,7 @@ public final class TestOptions {
                 .toList();
         // A journey takes long, and has a test of its own.
         return declared.stream()
-                .filter(name -> declared.size() == 1 || !name.equals(JourneyChecker.NAME))
+                .filter(name -> declared.size() == 1 || !(classPath.workload(name) instanceof ReplaysJourney))
                 .toList();
     }
 

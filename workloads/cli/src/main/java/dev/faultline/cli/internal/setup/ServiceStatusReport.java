@@ -12,8 +12,10 @@ import dev.faultline.harness.cluster.docker.Neighbour;
 import dev.faultline.harness.image.Check;
 import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.measure.history.ReplyCategory;
+import dev.faultline.harness.run.internal.journey.JourneyRehearsal.StepResult;
 import dev.faultline.harness.run.internal.verdict.analysis.CappedList;
 import dev.faultline.harness.run.internal.verdict.analysis.NeverSucceededExplainer;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ListLengthsRecord;
 import dev.faultline.harness.store.internal.LoadWaitsRecord;
@@ -214,6 +216,20 @@ final class ServiceStatusReport {
                 confirmed = Optional.of("ok      client: the list has all " + added + " rows that were added");
             }
         }
+    }
+
+    /** A journey may expect a refusal, but no server error. The steps after a failed one would only repeat its problem. */
+    void addJourney(List<StepResult> steps) {
+        for (StepResult step : steps) {
+            if (!step.problem().isEmpty() || step.status() >= 500) {
+                problems.add("client: step " + step.step() + " of the journey failed: "
+                        + Excerpts.line(
+                                step.problem().isEmpty() ? "it got " + step.status() : Secrets.mask(step.problem())));
+                return;
+            }
+        }
+        confirmed = Optional.of("ok      client: the journey's steps got "
+                + steps.stream().map(step -> Integer.toString(step.status())).collect(Collectors.joining(" ")));
     }
 
     /** Adds the paths that the probe could request instead. */

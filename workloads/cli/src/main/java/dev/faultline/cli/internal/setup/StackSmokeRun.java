@@ -5,7 +5,11 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.GracefulShutdown;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.internal.init.StackObserver;
+import dev.faultline.harness.client.ClientProcess;
+import dev.faultline.harness.client.TakesOperations;
+import dev.faultline.harness.client.internal.IdleJourney;
 import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.ProviderSource;
@@ -19,6 +23,7 @@ import dev.faultline.harness.run.Runner;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
+import dev.faultline.harness.run.internal.journey.JourneyRehearsal;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.RunFolder;
@@ -77,7 +82,7 @@ final class StackSmokeRun {
     StackSmokeRun(ClassPathOption classPath, SystemUnderTest system, List<String> services) {
         this.source = classPath.defaultProvider(system);
         this.services = services;
-        this.test = new TestBuilder(system, classPath.defaultWorkload(List.of(system)))
+        this.test = new TestBuilder(system, IdleJourney.inPlaceOf(classPath.defaultWorkload(List.of(system))))
                 .settings(TestSettings.DEFAULTS.with(Setting.LIST_ROWS, LIST_ROWS), Path::toString)
                 .timeLimit(LOAD)
                 .recoveryTime(RECOVERY_TIME)
@@ -86,6 +91,9 @@ final class StackSmokeRun {
 
     /** Returns 0 if everything answered, and 1 otherwise. If the path of a probe fails, it lists those that answer. */
     int execute(ProbePathSearch paths) throws InterruptedException {
+        if (test.workload() instanceof IdleJourney) {
+            return execute(false, this::replayJourney, (report, folder) -> print(report));
+        }
         return execute(
                 true,
                 (cluster, report) -> {
@@ -94,6 +102,21 @@ final class StackSmokeRun {
                     }
                 },
                 this::print);
+    }
+
+    @SuppressWarnings("try") // The catch clause takes an interrupted close too.
+    private void replayJourney(Cluster cluster, ServiceStatusReport report) {
+        report.inspect(cluster);
+        Node entry = cluster.node(test.system()
+                .topology(cluster.names())
+                .entryAmong(cluster.names())
+                .get(0));
+        try (ClientProcess process = ((TakesOperations) test.system())
+                .client(test.workload().name(), entry, test.options(), RECOVERY_TIME, Path.of(""))) {
+            report.addJourney(new JourneyRehearsal(process, Clock.system()).replay());
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot replay the journey: " + e.getMessage(), e);
+        }
     }
 
     /** Reports on the services only if they do not start, and returns 0 if a path was found. */
@@ -232,6 +255,10 @@ final class StackSmokeRun {
             report.add(test.workload(), history);
             report.addDetails(folder, history);
         }
+        return print(report);
+    }
+
+    private int print(ServiceStatusReport report) {
         console.line("");
         report.lines().forEach(console::line);
         return report.passed() ? ExitCode.VALID : ExitCode.INVALID;

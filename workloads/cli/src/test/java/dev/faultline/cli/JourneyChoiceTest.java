@@ -1,0 +1,91 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.hunt.internal.ClaimedGuarantees;
+import dev.faultline.hunt.internal.HuntConsoleText;
+import dev.faultline.hunt.internal.HuntScope;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which commands choose a declared journey. */
+class JourneyChoiceTest {
+    private static final String SET = "set: {add: 'POST /orders {value}', read: GET /orders}";
+    private static final String TIERS = "entry: api, groups: {api: {port: 80, calls: [db]}, db: {port: 5432}}";
+
+    @TempDir
+    Path folder;
+
+    private String file(String groups, String otherWorkload) throws IOException {
+        return Files.writeString(folder.resolve("compose.yaml"), """
+                services: {api: {image: api}, db: {image: db}}
+                x-faultline: {%s, client: {journey: [POST /notes, GET /notes], %s}}
+                """.formatted(groups, otherWorkload))
+                .toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''           | --trap=every-write | journey
+            probe: GET / | --trap=every-write | journey
+            probe: GET / | --faults=kill      | probe
+            SET          | --trap=every-write | set
+            SET          | --faults=kill      | set
+            """)
+    void only_a_search_without_a_better_workload_takes_the_journey(String other, String option, String chosen)
+            throws IOException {
+        Terminal.Ended ended =
+                Terminal.run("run", "--dry-run", "--system=" + file(TIERS, other.replace("SET", SET)), option);
+
+        assertThat(ended.toString()).contains(" · " + chosen + " · ").doesNotContain("goes on");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "faults", "capacity"})
+    void a_command_that_needs_a_load_refuses_a_journey_with_the_remedy(String command) throws IOException {
+        Terminal.Ended ended = Terminal.run(command, "--system=" + file(TIERS, ""), "--results=" + folder);
+
+        assertThat(ended.code()).isEqualTo(254);
+        assertThat(ended.err()).singleElement().asString().contains("--trap every-write", "set or probe");
+    }
+
+    /** Resolves a hunt without asking the engine which faults it lacks. */
+    private static HuntScope hunt(String file) {
+        ClassPathOption known = new ClassPathOption();
+        SystemUnderTest system = known.system(file);
+        ProviderSource docker = known.defaultProvider(system);
+        ProviderSource complete = (ProviderSource) Proxy.newProxyInstance(
+                ProviderSource.class.getClassLoader(),
+                new Class<?>[] {ProviderSource.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("lacking") ? Map.of() : method.invoke(docker, arguments));
+        return new ClaimedGuarantees(List.of(), Map.of(), List.of(), List.of(), null, Map.of(), false)
+                .scope(system, known.workloads(), complete);
+    }
+
+    @Test
+    void a_hunt_takes_a_declared_journey() throws IOException {
+        assertThat(HuntConsoleText.headline(hunt(file(TIERS, "")))).endsWith(" · journey · kill connection:reset");
+    }
+
+    @Test
+    void a_hunt_says_why_it_cannot_search_a_journey() throws IOException {
+        String peers = "port: 80, nodes: [api, db]";
+        String alone = file(peers, "");
+
+        assertThatThrownBy(() -> hunt(alone)).hasMessageContainingAll("journey cannot be searched", "two groups");
+    }
+}
