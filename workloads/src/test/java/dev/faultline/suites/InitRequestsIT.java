@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,6 +19,7 @@ class InitRequestsIT {
     private static final String SERVER = """
         use IO::Socket::INET;
         $SIG{PIPE} = "IGNORE";
+        sleep 6; # A slow start, which the announced times must include.
         my $server = IO::Socket::INET->new(LocalPort => 8000, Listen => 128, ReuseAddr => 1);
         my ($token, %notes) = ("t" . int rand 1e12);
         sub answer {
@@ -59,5 +62,8 @@ class InitRequestsIT {
         assertThat(ended.code()).as("%s", ended).isZero();
         assertThat(Files.readString(file)).contains("calls: [journal]", "GET /notes/{new_id}", "${TEST_PASSWORD:?}");
         assertThat(Files.readString(file) + ended).doesNotContain("esame");
+        Matcher forWrite = Pattern.compile("(\\d+) s more for each write").matcher(ended.toString());
+        assertThat(forWrite.find()).as("%s", ended).isTrue();
+        assertThat(Integer.parseInt(forWrite.group(1))).as("two starts").isGreaterThanOrEqualTo(2 * 6);
     }
 }

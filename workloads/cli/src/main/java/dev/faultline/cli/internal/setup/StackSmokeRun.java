@@ -136,6 +136,7 @@ final class StackSmokeRun {
         do {
             code = observeOnce(observer);
         } while (code == ExitCode.VALID && observer.needsAnotherStart());
+        durations = durations.withLongerStart(observer.waitForPorts());
         return code;
     }
 

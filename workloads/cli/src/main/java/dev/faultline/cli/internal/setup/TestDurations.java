@@ -27,6 +27,10 @@ record TestDurations(Duration setup, Duration start) {
 
     private static final int TRIALS_AT_CALL = 7;
 
+    TestDurations withLongerStart(Duration more) {
+        return new TestDurations(setup.plus(more), start.plus(more));
+    }
+
     /**
      * One line for each test. They have the default time limit and recovery time.
      *

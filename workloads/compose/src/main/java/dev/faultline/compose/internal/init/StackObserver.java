@@ -54,6 +54,8 @@ public final class StackObserver {
     /** The request that failed after the kill, if the chosen one did not. */
     private Optional<GetRequest> substitute = Optional.empty();
 
+    private Duration waitForPorts = Duration.ZERO;
+
     /**
      * The first four parameters are those of {@link SectionDraft#of}.
      *
@@ -161,7 +163,8 @@ public final class StackObserver {
         seen = new StackObservation(guess);
         OutageExperiments stack = new OutageExperiments(field, seen.traffic, stopped);
         try {
-            survey(stack);
+            awaitPorts(stack, servers().toList(), seen.traffic);
+            inspect(field);
             if (requests.isPresent()) {
                 derive(stack, requests.get(), progress);
             } else if (!guess.served().isStore()) {
@@ -216,6 +219,8 @@ public final class StackObserver {
 
     private void confirm(OutageExperiments stack) {
         try {
+            List<String> listening = servers().filter(server -> !seen.traffic.ports(server).isEmpty()).toList();
+            awaitPorts(stack, listening, new ObservedConnections());
             unconfirmed.orElseThrow().confirm(requested(stack));
             unconfirmed = unconfirmed.filter(DerivedClients::needsAnotherStart);
         } catch (IllegalStateException e) {
@@ -265,22 +270,29 @@ public final class StackObserver {
         return seen;
     }
 
-    private void survey(OutageExperiments stack) {
-        Field field = stack.field();
+    /** How long the servers took to open their ports after the latest start, which awaits only those of stores. */
+    public Duration waitForPorts() {
+        return waitForPorts;
+    }
+
+    private Stream<String> servers() {
         List<Tier> uncalled = TierCallGraph.uncalled(guess.tiers());
-        List<String> servers = guess.tiers().stream()
+        return guess.tiers().stream()
                 .flatMap(tier -> tier.members.stream()
                         .filter(member -> !uncalled.contains(tier)
                                 || !member.service().ports().isEmpty()
                                 || tier.equals(guess.entry())))
-                .map(ServiceClues::name)
-                .toList();
-        stack.await(field.system().startsWithin(), () -> {
-            seen.traffic.sample(field.cluster());
-            return servers.stream()
-                    .noneMatch(server -> seen.traffic.ports(server).isEmpty());
+                .map(ServiceClues::name);
+    }
+
+    private void awaitPorts(OutageExperiments stack, List<String> servers, ObservedConnections traffic) {
+        Field field = stack.field();
+        long began = field.clock().nanos();
+        boolean open = stack.await(field.system().startsWithin(), () -> {
+            traffic.sample(field.cluster());
+            return servers.stream().noneMatch(server -> traffic.ports(server).isEmpty());
         });
-        inspect(field);
+        waitForPorts = open ? Duration.ofNanos(field.clock().nanos() - began) : Duration.ZERO;
     }
 
     private void inspect(Field field) {
