@@ -219,7 +219,9 @@ public final class StackObserver {
 
     private void confirm(OutageExperiments stack) {
         try {
-            List<String> listening = servers().filter(server -> !seen.traffic.ports(server).isEmpty()).toList();
+            List<String> listening = servers()
+                    .filter(server -> !seen.traffic.ports(server).isEmpty())
+                    .toList();
             awaitPorts(stack, listening, new ObservedConnections());
             unconfirmed.orElseThrow().confirm(requested(stack));
             unconfirmed = unconfirmed.filter(DerivedClients::needsAnotherStart);
