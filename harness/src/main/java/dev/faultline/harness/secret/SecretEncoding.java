@@ -47,6 +47,14 @@ record SecretEncoding(String anchor, Pattern pattern) {
         return all;
     }
 
+    /** A long word with a digit after the name, as in a form, in JSON, or in a hash of Ruby or PHP. */
+    static SecretEncoding ofAnyToken(String name) {
+        String separator = "(?:\\\\?[\"']|])? *(?:=>|[=:]) *(?:\\\\?[\"'])?";
+        String letter = "[\\w+/=%.~-]";
+        return new SecretEncoding(
+                name, Pattern.compile(Pattern.quote(name) + separator + "(?=" + letter + "*\\d)(" + letter + "{10,})"));
+    }
+
     /** A password that is a plain word leaves longer words and the names of settings alone: {@code secrets}, {@code secret=}. */
     private static void addParts(String line, List<SecretEncoding> all) {
         for (int from = 0; from < line.length(); from += PART_MAX) {

@@ -26,6 +26,7 @@ public final class Secrets {
     public static final String MASK = "***";
 
     private static final Set<Secret> KNOWN = ConcurrentHashMap.newKeySet();
+    private static final Set<String> FIELDS = ConcurrentHashMap.newKeySet();
     private static final List<SecretEncoding> SPELLINGS = new CopyOnWriteArrayList<>();
 
     private Secrets() {}
@@ -43,6 +44,13 @@ public final class Secrets {
             add(Secret.of(name, value));
         }
         Secret.in(value).forEach(found -> add(found.secret()));
+    }
+
+    /** Masks each token that follows this name, for a field that has too many values to add them all. */
+    public static void addField(String name) {
+        if (FIELDS.add(name)) {
+            SPELLINGS.add(SecretEncoding.ofAnyToken(name));
+        }
     }
 
     /** The text without any known secret. */

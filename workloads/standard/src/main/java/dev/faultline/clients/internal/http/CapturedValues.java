@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.faultline.clients.internal.ServerIds;
 import dev.faultline.clients.internal.web.UnusableReply;
+import dev.faultline.harness.secret.Secret;
+import dev.faultline.harness.secret.Secrets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,6 +24,8 @@ record CapturedValues(Map<String, Source> places) {
 
     /** The name under which an add captures the server's ID for its element. No request can use it. */
     static final String SERVER_ID = "<id>";
+
+    private static final Pattern FIELD = Pattern.compile("\\binput (\\S+)$|\\[name=[\"']?([^\"'\\]]+)");
 
     /** @param prefix {@code decoded} to percent-decode the value, {@code end of} for the last segment of a link, or empty */
     record Source(ReplySelector place, String prefix) {
@@ -43,7 +47,7 @@ record CapturedValues(Map<String, Source> places) {
         }
     }
 
-    /** A value from a web page, which is usually a form's token. There are too many of them to mask each in all output. */
+    /** A value from a web page, which is usually a form's token. There are too many of them to mask each, except after their field's name. */
     static final class PageValue extends TextNode {
         private static final long serialVersionUID = 1;
 
@@ -65,9 +69,19 @@ record CapturedValues(Map<String, Source> places) {
                 throw one.wrong("there already is a placeholder {" + one.name() + "}; choose another name");
             }
             places.put(one.name(), one.parse(Source::of));
+            maskFormToken(one.text());
         }
         operation.get(OperationSignature.ID).ifPresent(id -> places.put(SERVER_ID, id.parse(Source::of)));
         return new CapturedValues(places);
+    }
+
+    /** A server may log the fields of each form that it gets. */
+    private static void maskFormToken(String place) {
+        FIELD.matcher(place)
+                .results()
+                .map(match -> match.group(match.group(1) == null ? 2 : 1))
+                .filter(name -> Secret.isName(name) || name.matches("(?i).*([cx]srf|nonce).*"))
+                .forEach(Secrets::addField);
     }
 
     /** The names that all steps of a declared operation capture. */
