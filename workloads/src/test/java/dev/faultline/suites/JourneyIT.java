@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JourneyIT {
     private static final Path STACK = Path.of("src/it/compose/journey").toAbsolutePath();
     private static final String SEARCH = "survives-journey";
+    private static final String ADDED = "added";
     private static final String PASSWORD = "a-password-of-this-test";
     private static final Pattern TOKEN = Pattern.compile("(form|session)-\\p{XDigit}{32}");
     private static final Pattern PRINTED_TEST = Pattern.compile("repeats it: ((survives-\\S+): \\{.*})");
@@ -61,12 +62,15 @@ class JourneyIT {
         return run;
     }
 
-    /** Runs only the races of one step. */
+    private static String withTest(String compose, String trap, int step, String keys) {
+        return compose
+                + "    %s: {workload: journey, trap: %s, recovery-time: 4s, options: {step: %d}, %s}\n"
+                        .formatted(ADDED, trap, step, keys);
+    }
+
     private Harness race(String compose, String defect, int step, String keys, int exitCode)
             throws IOException, InterruptedException {
-        String test =
-                "    race: {workload: journey, trap: race every-write, recovery-time: 4s, options: {step: %d}, %s}\n";
-        return run(compose + test.formatted(step, keys), defect, "race", exitCode);
+        return run(withTest(compose, "race every-write", step, keys), defect, ADDED, exitCode);
     }
 
     private void assertAnalyzedAlike(Harness run) throws IOException, InterruptedException {
@@ -82,9 +86,12 @@ class JourneyIT {
                 .isEqualTo(first);
     }
 
-    /** @param symptoms those of which the defect must show exactly one */
-    private void assertFound(String defect, String... symptoms) throws IOException, InterruptedException {
-        Harness search = run(compose(), defect, SEARCH, 1);
+    /**
+     * @param step the only one that gets faults; 0 for all
+     * @param symptoms those of which the defect must show exactly one
+     */
+    private void assertFound(String defect, int step, String... symptoms) throws IOException, InterruptedException {
+        Harness search = run(withTest(compose(), "every-write", step, ""), defect, ADDED, 1);
 
         assertThat(Symptoms.of(search.verdict())).hasSize(1).isSubsetOf(symptoms);
         assertThat(Symptoms.ofDoubts(search.verdict())).isEmpty();
@@ -92,8 +99,8 @@ class JourneyIT {
 
         var printed = PRINTED_TEST.matcher(search.output()).results().toList();
         assertThat(printed).as(search.output()).hasSize(1);
-        String withTest = compose() + "    " + printed.get(0).group(1) + "\n";
-        Harness repeated = run(withTest, defect, printed.get(0).group(2), 1);
+        String withPrinted = compose() + "    " + printed.get(0).group(1) + "\n";
+        Harness repeated = run(withPrinted, defect, printed.get(0).group(2), 1);
         assertThat(Symptoms.of(repeated.verdict())).hasSize(1).isSubsetOf(symptoms);
     }
 
@@ -110,7 +117,7 @@ class JourneyIT {
 
     @Test
     void a_name_that_is_taken_without_its_note_is_found() throws IOException, InterruptedException {
-        assertFound("taken-name", "journey: step 4 breaks $.notes.length of step 5");
+        assertFound("taken-name", 4, "journey: step 4 breaks $.notes.length of step 5");
     }
 
     @Test
@@ -118,23 +125,24 @@ class JourneyIT {
         // Step 6 does not wait for the preview, so on a busy machine healthy replays may disagree there.
         assertFound(
                 "lost-job",
+                4,
                 "journey: step 4 breaks $.has_preview of step 6",
                 "journey: step 4 breaks $.state of step 7");
     }
 
     @Test
     void a_retry_that_inserts_twice_after_a_close_is_found() throws IOException, InterruptedException {
-        assertFound("blind-retry", "journey: step 8 breaks $.length of step 9");
+        assertFound("blind-retry", 8, "journey: step 8 breaks $.length of step 9");
     }
 
     @Test
-    void a_rename_in_two_writes_is_found() throws IOException, InterruptedException {
-        assertFound("split-rename", "journey: step 10 breaks status of step 11");
+    void a_rename_in_two_writes_is_the_only_finding_of_a_whole_search() throws IOException, InterruptedException {
+        assertFound("split-rename", 0, "journey: step 10 breaks status of step 11");
     }
 
     @Test
     void a_count_that_racing_deletes_lower_twice_is_found() throws IOException, InterruptedException {
-        assertFound("double-count", DOUBLE_COUNT);
+        assertFound("double-count", 16, DOUBLE_COUNT);
     }
 
     @Test
