@@ -43,7 +43,8 @@ public record ExpectedReply(Map<String, String> fields, Set<String> unstable) {
         }
 
         boolean isInBody() {
-            return !field.equals(JourneyReply.STATUS) && !field.equals(JourneyReply.LOCATION);
+            return !List.of(JourneyReply.STATUS, JourneyReply.LOCATION, JourneyReply.LOCATION_START)
+                    .contains(field);
         }
     }
 
@@ -88,9 +89,11 @@ public record ExpectedReply(Map<String, String> fields, Set<String> unstable) {
     /** The {@linkplain JourneyReply#signature signature} of the replies; empty if they have none in common. */
     public String signature() {
         String status = fields.getOrDefault(JourneyReply.STATUS, "");
-        String location = fields.getOrDefault(JourneyReply.LOCATION, "");
-        return status.isEmpty() || unstable.contains(JourneyReply.LOCATION)
+        String location = unstable.contains(JourneyReply.LOCATION)
+                ? fields.getOrDefault(JourneyReply.LOCATION_START, "") + "*"
+                : fields.getOrDefault(JourneyReply.LOCATION, "");
+        return status.isEmpty()
                 ? ""
-                : status + (location.isEmpty() ? "" : " to " + location);
+                : JourneyReply.signature(status, location, fields.containsKey(JourneyReply.ERRORS));
     }
 }

@@ -183,7 +183,8 @@ public final class JourneyAnalysis {
                 .flatMap(last -> differences(before, last)
                         // A list with other replays' rows may change as it grows, but must still show this replay's.
                         .filter(one -> !one.isInBody() || !last.reply().shared() || one.concernsOwnData())
-                        .map(one -> outline.at(last.request().position()).title() + " " + JourneyFinding.clause(one)))
+                        .map(one -> outline.at(last.request().position()).title() + " " + JourneyFinding.clause(one)
+                                + (one.isInBody() ? " (if that is harmless, list the field under ignore)" : "")))
                 .findFirst();
     }
 }

@@ -76,9 +76,7 @@ public final class JourneyChecker implements Checker {
 
     private static List<String> doubts(JourneyAnalysis analysis) {
         List<String> doubts = new ArrayList<>();
-        analysis.drift()
-                .ifPresent(change -> doubts.add("a healthy journey differs since the faults: " + change
-                        + " (if that is harmless, list the field under ignore)"));
+        analysis.drift().ifPresent(change -> doubts.add("a healthy journey differs since the faults: " + change));
         analysis.alarms().stream()
                 .filter(alarm -> !alarm.proved())
                 .flatMap(alarm -> alarm.alarms().stream()

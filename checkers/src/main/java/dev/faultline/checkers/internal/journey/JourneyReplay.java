@@ -93,6 +93,16 @@ public final class JourneyReplay {
                 .anyMatch(each -> each.isAcknowledged() && each.reply.problem().isEmpty());
     }
 
+    /** Why the latest search of the reads has not found the subject's values; empty unless a read should have shown them. */
+    String failedLookup() {
+        return exchanges.stream()
+                .filter(each -> each.request.purpose() == JourneyRequest.Purpose.LOOKUP && each.reply.isAnswered())
+                .filter(each -> each.reply.status() != 0)
+                .reduce((earlier, later) -> later)
+                .map(each -> each.reply.problem())
+                .orElse("");
+    }
+
     /** How often the write at this position may have been executed. */
     public long executions(int position) {
         List<Exchange> attempts = at(position);

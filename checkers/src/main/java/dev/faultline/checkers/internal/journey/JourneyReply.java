@@ -26,6 +26,12 @@ public record JourneyReply(
     /** Stands for the number of the replay in the names and the values of fields. */
     public static final String FRESH = "{fresh}";
 
+    /** The field of a successful status whose body reports a failure, as with GraphQL. */
+    public static final String ERRORS = "errors in the body";
+
+    /** The field with the first segment of the location, which is stable even if an ID of letters follows. */
+    static final String LOCATION_START = "start of the location";
+
     /** The field of a reply that has not met the step's {@code until}. */
     public static final String UNTIL = "until";
 
@@ -94,19 +100,27 @@ public record JourneyReply(
 
     /** The status, and the target of a redirect. */
     public String signature() {
-        return status == 0 ? "no reply" : status + (location.isEmpty() ? "" : " to " + location);
+        return status == 0 ? "no reply" : signature(Integer.toString(status), location, fields.containsKey(ERRORS));
+    }
+
+    static String signature(String status, String location, boolean hasErrors) {
+        return status + (location.isEmpty() ? "" : " to " + location) + (hasErrors ? " with errors" : "");
     }
 
     /**
      * Whether this reply says what the healthy one says about its request.
      *
-     * @param healthy its signature; empty if it is not known
+     * @param healthy its signature, in which a final * stands for any text; empty if it is not known
      */
     public boolean acknowledges(String healthy) {
-        return isAnswered()
-                && (healthy.isEmpty()
-                        ? status < 400
-                        : healthy.equals(signature()) || (healthy.startsWith("2") && status / 100 == 2));
+        if (!isAnswered()) {
+            return false;
+        } else if (healthy.endsWith("*")) {
+            return signature().startsWith(healthy.substring(0, healthy.length() - 1));
+        }
+        String success = healthy.isEmpty() ? "[23]\\d\\d( to .*)?" : "2\\d\\d";
+        return healthy.equals(signature())
+                || (signature().matches(success) && (healthy.isEmpty() || healthy.matches(success)));
     }
 
     /** The fields, with the status and the location. */
@@ -115,6 +129,7 @@ public record JourneyReply(
         all.put(STATUS, status == 0 ? "no reply" : Integer.toString(status));
         if (!location.isEmpty()) {
             all.put(LOCATION, location);
+            all.put(LOCATION_START, location.replaceFirst("(?<=./).*", ""));
         }
         return all;
     }

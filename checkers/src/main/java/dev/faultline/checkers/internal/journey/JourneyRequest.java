@@ -20,8 +20,11 @@ public record JourneyRequest(
         Purpose purpose,
         String expected,
         boolean late) {
-    /** The number of the first replay. It has six digits, and is no usual ID. */
-    public static final int FIRST_JOURNEY = 730_001;
+    /**
+     * The number of the first replay. It has six digits, and is no usual ID. Later replays count down, so that the first page of a list
+     * that is sorted by name has the newest.
+     */
+    public static final int FIRST_JOURNEY = 739_999;
 
     /** Why a journey is replayed. */
     public enum Role {

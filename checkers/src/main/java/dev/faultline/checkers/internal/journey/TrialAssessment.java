@@ -129,7 +129,7 @@ public record TrialAssessment(
                 trial, wrong.request().late() ? State.WRONG : State.SUSPECT, position, differences, "");
     }
 
-    /** A subject that keeps failing with a server error is itself the wrong reply. */
+    /** A subject is itself the wrong reply if it keeps failing with a server error, or is refused although its result is missing. */
     private static TrialAssessment cutShort(JourneyReplay trial, JourneyOutline outline, int unsendable) {
         List<Exchange> attempts = trial.at(trial.subject());
         Exchange last = attempts.get(attempts.size() - 1);
@@ -141,7 +141,7 @@ public record TrialAssessment(
                     unsendable,
                     outline.at(unsendable).name() + " was "
                             + failed.get(failed.size() - 1).reply().problem());
-        } else if (last.reply().isAnswered()) {
+        } else if (last.reply().isAnswered() && trial.failedLookup().isEmpty()) {
             return unjudged(
                     trial,
                     unsendable,
@@ -157,7 +157,8 @@ public record TrialAssessment(
                 List.of(new Difference(
                         JourneyReply.STATUS,
                         last.request().expected(),
-                        last.reply().signature())),
+                        last.reply().signature()
+                                + (last.reply().isAnswered() ? " (but " + trial.failedLookup() + ")" : ""))),
                 "");
     }
 

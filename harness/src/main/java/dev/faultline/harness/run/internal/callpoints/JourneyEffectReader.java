@@ -13,12 +13,15 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.InitialNodeNames;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Performs the reads of a journey's effects, which need the whole cluster and not only a client's connection. */
 final class JourneyEffectReader {
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final String ENTRIES = "entries";
     private static final int STATUS_OF_A_LIST = 200;
 
     private final Test test;
@@ -53,10 +56,24 @@ final class JourneyEffectReader {
                 .stream()
                 .map(field.cluster()::node)
                 .toList();
-        List<Long> all = list.reader().read(field.cluster(), entry, test.options(), test.opTimeout());
-        long own = all.stream().filter(value -> value == request.journey()).count();
-        Map<String, String> fields = Map.of("entries", Long.toString(list.once() ? own : Math.min(own, 1)));
-        return Completion.ok(
-                JourneyReply.answered(STATUS_OF_A_LIST, "", fields, false, "").toData());
+        long lastPoll = field.clock().nanos() + test.opTimeout().toNanos() / 2;
+        while (true) {
+            long own = list.reader().read(field.cluster(), entry, test.options(), test.opTimeout()).stream()
+                    .filter(value -> value == request.journey())
+                    .count();
+            if (own > 0) {
+                return reply(Map.of(ENTRIES, Long.toString(list.once() ? own : 1)), "");
+            } else if (field.clock().nanos() > lastPoll) {
+                return reply(
+                        Map.of(ENTRIES, "0", JourneyReply.UNTIL, "not met"),
+                        "no entry had the replay's {fresh} within half of --op-timeout");
+            }
+            field.clock().pause(POLL.toNanos());
+        }
+    }
+
+    private static Completion reply(Map<String, String> fields, String problem) {
+        return Completion.ok(JourneyReply.answered(STATUS_OF_A_LIST, "", fields, false, problem)
+                .toData());
     }
 }

@@ -175,14 +175,20 @@ final class JourneyLearning {
 
     /** Learns how the journey ends with each of these writes twice, and without it. What these replays leave behind shows which fields all replays share. */
     void learnVariants(List<Step> writes) {
-        JourneyWalk rehearsal = client.begin(Role.REHEARSAL, 0);
-        for (Step write : writes) {
-            rehearsal.advanceTo(write.number() + 1);
-            rehearsal.lookUpValuesOf(write.number());
-        }
         for (Step write : writes) {
             client.replayWithCopies(write.number());
             client.replayWithout(write.number());
+        }
+        // By now, the counters of different kinds of ID are unlikely to be equal.
+        JourneyWalk rehearsal = client.begin(Role.REHEARSAL, 0);
+        for (Step write : outline.all(Kind.WRITE)) {
+            if (!rehearsal.advanceTo(write.number() + 1)) {
+                throw new SearchEnded(write.title()
+                        + " fails once an unfinished replay has left its data behind; put {fresh} into its names");
+            }
+            if (writes.contains(write)) {
+                rehearsal.lookUpValuesOf(write.number());
+            }
         }
     }
 

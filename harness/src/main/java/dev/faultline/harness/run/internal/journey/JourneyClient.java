@@ -48,7 +48,7 @@ public final class JourneyClient {
 
     /** A new replay, with new names. */
     public JourneyWalk begin(Role role, int subject) {
-        return new JourneyWalk(this, first + replays++, role, subject);
+        return new JourneyWalk(this, first - replays++, role, subject);
     }
 
     /** Replays the journey in each way in which a client can send this write twice. */
@@ -84,7 +84,7 @@ public final class JourneyClient {
 
     /** Uses only names that this other client has not used. Call it before the first replay. */
     void continueAfter(JourneyClient earlier) {
-        first = earlier.first + earlier.replays;
+        first = earlier.first - earlier.replays;
     }
 
     boolean isFirst(int replay) {

@@ -35,6 +35,9 @@ public final class JourneyWalk {
     private String trap = "";
     private boolean late;
 
+    /** Whether a step has waited in vain for the application, so that no other step waits again. */
+    private boolean unavailable;
+
     /** The latest position that is done. */
     private int reached;
 
@@ -76,11 +79,10 @@ public final class JourneyWalk {
     private JourneyReplay.Exchange deliver(int position, Purpose purpose) {
         long deadline = client.transport().nanos() + client.recoveryTime().toNanos();
         JourneyReplay.Exchange sent = send(position, purpose);
-        while (sent.reply().isUnavailable()
-                && !sent.isUsual()
-                && client.transport().nanos() < deadline) {
+        while (sent.reply().isUnavailable() && !sent.isUsual() && !unavailable) {
             client.transport().pause(POLL);
             sent = send(position, purpose);
+            unavailable = client.transport().nanos() > deadline;
         }
         return sent;
     }
@@ -273,7 +275,10 @@ public final class JourneyWalk {
                 .anyMatch(write -> write.number() >= subject && replay().isAcknowledged(write.number()));
         if (role == Role.TRIAL && !wroteSince) {
             repeatSubject();
-            if (replay().isAcknowledged(subject)) {
+            if (position == subject && !replay().hasValuesOf(subject)) {
+                lookUpValuesOf(subject);
+            }
+            if (position == subject || replay().isAcknowledged(subject)) {
                 outline.comparedAfter(subject).stream()
                         .takeWhile(later -> later <= Math.max(position, reached))
                         .toList()

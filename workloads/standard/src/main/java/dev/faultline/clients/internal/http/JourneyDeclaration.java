@@ -2,6 +2,7 @@ package dev.faultline.clients.internal.http;
 
 import dev.faultline.checkers.internal.journey.JourneyOutline;
 import dev.faultline.checkers.internal.journey.JourneyOutline.Kind;
+import dev.faultline.checkers.internal.journey.JourneyReply;
 import dev.faultline.clients.Login;
 import dev.faultline.clients.internal.journey.ReplayValues.Capture;
 import dev.faultline.harness.client.internal.EffectList;
@@ -127,7 +128,15 @@ record JourneyDeclaration(List<Step> steps, String prefix, boolean cookies, List
                 sources,
                 captured.stream().filter(name -> !defined.containsKey(name)).collect(Collectors.toSet()),
                 until,
-                each(declared, "ignore").map(DeclarationNode::text).toList());
+                each(declared, "ignore").map(JourneyDeclaration::field).toList());
+    }
+
+    private static String field(DeclarationNode ignored) {
+        if (!ignored.text().matches("(?s)(\\$|text \"|" + JourneyReply.MENTIONS + ").*")) {
+            throw ignored.wrong(
+                    "must name a field of the body as a finding does, such as $.rows[*].size; not " + ignored.text());
+        }
+        return ignored.text();
     }
 
     private static List<String> withGiven(Set<String> names) {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param set reads these sources for the effects of a set too
  */
 record JourneyEffects(Supplier<SetDeclaration> set) {
-    private static final Pattern NUMBER = Pattern.compile("(?<!\\d)\\d{6}(?!\\d)");
+    private static final Pattern NUMBER = Pattern.compile("\\d{6}(?!\\d)");
 
     List<EffectList> declaredIn(DeclarationNode journey) {
         return journey.get(SetDeclaration.EFFECTS).map(DeclarationNode::entries).orElse(List.of()).stream()

@@ -1,6 +1,7 @@
 package dev.faultline.clients.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.faultline.checkers.history.FailureKind;
 import dev.faultline.checkers.history.OperationFailure;
 import dev.faultline.checkers.internal.journey.JourneyOutline;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Sends the steps of a journey for one process. It keeps each replay's values and cookies, and decides nothing: the search says which step
@@ -161,14 +163,12 @@ record JourneyProcess(
                 .map(text::ofLocation)
                 .findFirst()
                 .orElse("");
-        JourneyReply bare = JourneyReply.answered(reply.status(), location, Map.of(), false, "");
+        Map<String, String> failure = reportsFailure(reply) ? Map.of(JourneyReply.ERRORS, "true") : Map.of();
+        JourneyReply bare = JourneyReply.answered(reply.status(), location, failure, false, "");
         if (request.purpose() == Purpose.LOOKUP) {
-            ShownIds shown =
-                    reply.isJson() ? ShownIds.inJson(reply.content(), text) : ShownIds.inPage(reply.page(), text);
-            capturesOf(request.subject())
-                    .forEach(wanted -> replays.values()
-                            .lookUp(request.journey(), wanted, step.outline().number(), shown));
-            return Completion.ok(bare.toData());
+            String missing = lookUp(request, step, reply, text);
+            return Completion.ok(JourneyReply.answered(reply.status(), location, failure, false, missing)
+                    .toData());
         }
         // An error's reply may have an ID or a redirect too.
         boolean captures = request.position() == step.outline().number()
@@ -177,17 +177,38 @@ record JourneyProcess(
         String problem = captures ? capture(request.journey(), step, reply) : "";
         Kind kind = step.outline().kind();
         if (!request.isCompared() || kind == Kind.LOGIN || kind == Kind.ONCE) {
-            return Completion.ok(JourneyReply.answered(reply.status(), location, Map.of(), false, problem)
+            return Completion.ok(JourneyReply.answered(reply.status(), location, failure, false, problem)
                     .toData());
         }
         ReplyFields fields = fields(reply, text);
         Map<String, String> compared = new HashMap<>(fields.without(step.ignored()));
+        compared.putAll(failure);
         if (!isAwaited(request, step, reply)) {
             compared.put(JourneyReply.UNTIL, "not met");
             problem = "until did not hold within half of --op-timeout";
         }
         return Completion.ok(JourneyReply.answered(reply.status(), location, compared, fields.isShared(), problem)
                 .toData());
+    }
+
+    private static boolean reportsFailure(Reply reply) {
+        JsonNode body = reply.content();
+        return reply.status() / 100 == 2
+                && ((body.path("errors").isArray() && !body.path("errors").isEmpty())
+                        || Stream.of("success", "ok")
+                                .anyMatch(name -> body.path(name).equals(BooleanNode.FALSE)));
+    }
+
+    /** Returns a sentence if the read lacks a value that it shows after a healthy write. On a shared list, it may be on another page. */
+    private String lookUp(JourneyRequest request, Step read, Reply reply, ReplayText text) {
+        ShownIds shown = reply.isJson() ? ShownIds.inJson(reply.content(), text) : ShownIds.inPage(reply.page(), text);
+        int number = read.outline().number();
+        List<Capture> wanted = capturesOf(request.subject());
+        wanted.forEach(capture -> replays.values().lookUp(request.journey(), capture, number, shown));
+        boolean lacking = wanted.stream().anyMatch(capture -> replays.values().isLackedBy(number, capture, shown));
+        return lacking && reply.status() / 100 == 2 && !fields(reply, text).isShared()
+                ? "step " + number + " does not show what it made"
+                : "";
     }
 
     private static ReplyFields fields(Reply reply, ReplayText text) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * Removes from a text what differs between two replays that end the same, and what must not be stored.
  *
  * @param own the number of this replay, which its names carry
- * @param latest the highest number that any replay has had
+ * @param latest the lowest number that any replay has had
  */
 public record ReplayText(int own, int latest) {
     private static final int LENGTH_MAX = 200;
@@ -27,7 +27,7 @@ public record ReplayText(int own, int latest) {
 
     private static final Pattern TOKEN = Pattern.compile(
             "(?<![\\w+=-])(?=[\\w+=-]*?\\d)(?=[\\w+=-]*?[A-Z])[\\w+=-]{20,}+|(?<![\\w+=-])(?=[a-z]*+\\d+[a-z]+\\d)[a-z\\d]{20,}+");
-    private static final Pattern REPLAY = Pattern.compile("(?<!\\d)\\d{6}(?!\\d)");
+    private static final Pattern REPLAY = Pattern.compile("\\d{6}(?!\\d)");
 
     /** Whether the text has a name of this replay. */
     boolean isOwn(String text) {
@@ -42,7 +42,7 @@ public record ReplayText(int own, int latest) {
                                 .replaceAll(""))
                         .results()
                         .mapToInt(number -> Integer.parseInt(number.group()))
-                        .anyMatch(number -> number >= JourneyRequest.FIRST_JOURNEY && number <= latest);
+                        .anyMatch(number -> number >= latest && number <= JourneyRequest.FIRST_JOURNEY);
     }
 
     /** What looks like a token becomes a digest, which can still be compared. */
@@ -66,7 +66,7 @@ public record ReplayText(int own, int latest) {
     }
 
     /** It is too short to reveal the text. */
-    private static String digest(String text) {
+    static String digest(String text) {
         return "{#%06x}".formatted(text.hashCode() & 0xffffff);
     }
 }

@@ -33,7 +33,7 @@ public final class ReplayValues {
         if (request.role() == JourneyRequest.Role.HEALTHY) {
             healthy.add(journey);
         }
-        latest = Math.max(latest, journey);
+        latest = Math.min(latest, journey);
         return new ReplayText(journey, latest);
     }
 
@@ -88,6 +88,12 @@ public final class ReplayValues {
                 ? JsonNodeFactory.instance.textNode(
                         value.asText().replace(Integer.toString(from), Integer.toString(to)))
                 : value;
+    }
+
+    /** Whether this reply of a read has nothing where the read has shown the value before. */
+    public synchronized boolean isLackedBy(int read, Capture capture, ShownIds shown) {
+        Place place = places.get(capture);
+        return place != null && place.read == read && !shown.has(place.description);
     }
 
     /** Whether this read has shown the value in a replay that had it. */

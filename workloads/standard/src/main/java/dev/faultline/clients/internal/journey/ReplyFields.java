@@ -71,7 +71,7 @@ public final class ReplyFields {
                 && value.isTextual()
                 && !value.asText().isEmpty()
                 && !text.isOwn(value.asText())) {
-            column(path).add(Secrets.MASK);
+            column(path).add(ReplayText.digest(Secrets.mask(value.asText())));
         } else {
             add(path, value);
         }

@@ -80,6 +80,10 @@ public final class ShownIds {
                 .findFirst();
     }
 
+    boolean has(String place) {
+        return values.containsKey(place);
+    }
+
     /** Empty unless the place has exactly one value. */
     Optional<String> at(String place) {
         return Optional.ofNullable(values.get(place))

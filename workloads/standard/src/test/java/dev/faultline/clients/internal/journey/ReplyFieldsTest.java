@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplyFieldsTest {
     /** The fifth of nine replays. */
-    private static final ReplayText TEXT = new ReplayText(730_005, 730_009);
+    private static final ReplayText TEXT = new ReplayText(739_995, 739_991);
 
     private static ReplyFields parsed(String json) throws JsonProcessingException {
         return ReplyFields.ofJson(new ObjectMapper().readTree(json.replace('\'', '"')), TEXT);
@@ -38,22 +38,22 @@ class ReplyFieldsTest {
 
     @Test
     void the_rows_of_other_replays_are_left_out() throws JsonProcessingException {
-        ReplyFields list = parsed("[{'name': 'draft730004', 'size': 7}, {'name': 'draft730005', 'size': 3}]");
+        ReplyFields list = parsed("[{'name': 'draft739996', 'size': 7}, {'name': 'draft739995', 'size': 3}]");
 
         assertThat(list.without(List.of()))
                 .isEqualTo(Map.of("$.length", "1", "$[*].name", "\"draft{fresh}\"", "$[*].size", "3"));
         assertThat(list.isShared()).isTrue();
-        assertThat(lines("draft730009", "draft730005")).isEqualTo(lines("draft730005"));
+        assertThat(lines("draft739991", "draft739995")).isEqualTo(lines("draft739995"));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "730004",
-                "'order 730010'",
-                "'order 17300041'",
-                "'2027-01-04T10:00:00.730004Z'",
-                "'draft730005, a copy of draft730004'"
+                "739996",
+                "'order 739990'",
+                "'order 17399961'",
+                "'2027-01-04T10:00:00.739996Z'",
+                "'draft739995, a copy of draft739996'"
             })
     void a_row_stays_unless_it_has_only_another_replay_s_name(String value) throws JsonProcessingException {
         ReplyFields list = parsed("[{'a': " + value + "}]");
@@ -76,7 +76,7 @@ class ReplyFieldsTest {
 
     @Test
     void a_count_beside_a_name_of_the_journey_is_compared() {
-        assertThat(lines("inbox730005 (0)")).isNotEqualTo(lines("inbox730005 (1)"));
+        assertThat(lines("inbox739995 (0)")).isNotEqualTo(lines("inbox739995 (1)"));
     }
 
     @ParameterizedTest
@@ -97,7 +97,8 @@ class ReplyFieldsTest {
 
     @Test
     void a_short_secret_is_known_by_the_name_of_its_field() throws JsonProcessingException {
-        assertThat(json("{'user': {'api_token': 'abc'}}")).isEqualTo(Map.of("$.user.api_token", "***"));
+        assertThat(json("{'user': {'api_token': 'abc'}}").get("$.user.api_token"))
+                .matches("\\{#\\p{XDigit}{6}}");
     }
 
     @Test
