@@ -30,10 +30,11 @@ class JourneyChoiceTest {
     Path folder;
 
     private String file(String groups, String otherWorkload) throws IOException {
-        return Files.writeString(folder.resolve("compose.yaml"), """
+        return Files.writeString(Files.createTempDirectory(folder, "stack").resolve("compose.yaml"), """
                 services: {api: {image: api}, db: {image: db}}
                 x-faultline: {%s, client: {journey: [POST /notes, GET /notes], %s}}
-                """.formatted(groups, otherWorkload))
+                """.formatted(
+                                groups, otherWorkload))
                 .toString();
     }
 
@@ -79,6 +80,7 @@ class JourneyChoiceTest {
     @Test
     void a_hunt_takes_a_declared_journey() throws IOException {
         assertThat(HuntConsoleText.headline(hunt(file(TIERS, "")))).endsWith(" · journey · kill connection:reset");
+        assertThat(HuntConsoleText.headline(hunt(file(TIERS, SET)))).containsPattern(" · set .*journey · kill pause ");
     }
 
     @Test
@@ -87,5 +89,6 @@ class JourneyChoiceTest {
         String alone = file(peers, "");
 
         assertThatThrownBy(() -> hunt(alone)).hasMessageContainingAll("journey cannot be searched", "two groups");
+        assertThat(hunt(file(peers, SET)).leftOut()).anyMatch(line -> line.startsWith("journey cannot be searched"));
     }
 }
