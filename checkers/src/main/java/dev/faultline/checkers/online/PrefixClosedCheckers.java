@@ -5,6 +5,7 @@ import dev.faultline.checkers.collections.SetFullChecker;
 import dev.faultline.checkers.election.Succession;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.internal.ChainedChecker;
+import dev.faultline.checkers.job.internal.OncePerPeriod;
 import dev.faultline.checkers.linear.KeyBy;
 import dev.faultline.checkers.linear.Linearizability;
 import dev.faultline.checkers.linear.Regularity;
@@ -66,6 +67,7 @@ record PrefixClosedCheckers(Checker checker, boolean keyed, PrefixCompactor cut,
         }
         if (checker instanceof CounterBoundsChecker
                 || checker instanceof Succession
+                || checker instanceof OncePerPeriod
                 || (checker instanceof SetFullChecker set && set.wantsFreshReads())) {
             return Optional.of(new PrefixClosedCheckers(checker, false, PrefixCompactor.NONE, false));
         }

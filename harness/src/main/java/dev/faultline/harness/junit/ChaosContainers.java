@@ -19,6 +19,7 @@ import dev.faultline.harness.junit.internal.ProxiedTestContainers;
 import dev.faultline.harness.junit.internal.ScopedCallTrap;
 import dev.faultline.harness.junit.internal.ScopedFaults;
 import dev.faultline.harness.junit.internal.SharedClient;
+import dev.faultline.harness.junit.internal.job.JobRuns;
 import dev.faultline.harness.junit.internal.lock.LeasedLockWorkload;
 import dev.faultline.harness.junit.internal.lock.LeasedLocks;
 import dev.faultline.harness.junit.internal.lock.OwnerThreads;
@@ -62,6 +63,7 @@ import org.testcontainers.utility.ResourceReaper;
 public final class ChaosContainers {
     private static final List<String> FAULTS =
             List.of("kill", "pause", "partition", "slow", "connection", "connection:lost-reply-client");
+    private static final int WATCHES_A_SECOND = 20;
     private static final Duration TO_READ = Duration.ofSeconds(60);
     private static final String UNCOMMITTED =
             "; if the test has an open transaction, as with @Transactional, commit it";
@@ -270,6 +272,17 @@ public final class ChaosContainers {
                     return new OwnerThreads(locks);
                 })
                 .strictAssertions(true)
+                .stopOnViolation(true);
+    }
+
+    /**
+     * Starts a test that a job runs at most once in each period, on all its instances together, and runs again after the faults. It
+     * need not run during them. The test stops at the first violation. The job's schedulers must already run.
+     */
+    public Chaos job(RecurringJob job) {
+        return test(job.workload, JobRuns.class, job::prepare)
+                .rate(WATCHES_A_SECOND)
+                .safetyOnly()
                 .stopOnViolation(true);
     }
 

@@ -41,13 +41,16 @@ final class PacketCounter implements RunParticipant {
 
     private final RunFolder folder;
     private final BooleanSupplier stopped;
+    private final boolean neverIdle;
     private final Map<String, List<Sample>> bySource = new HashMap<>();
     private final Map<List<String>, Sample> totals = new HashMap<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(task -> DaemonThreads.create("packet-counter", task));
     private volatile Runnable sampleAll = () -> {};
 
-    PacketCounter(RunFolder folder, BooleanSupplier stopped) {
+    /** @param neverIdle whether the application's work goes on after the load, so that its heartbeats cannot be measured */
+    PacketCounter(RunFolder folder, BooleanSupplier stopped, boolean neverIdle) {
+        this.neverIdle = neverIdle;
         this.stopped = stopped;
         this.folder = folder;
     }
@@ -99,6 +102,9 @@ final class PacketCounter implements RunParticipant {
     public synchronized void afterLoad(Field field) {
         if (stopped.getAsBoolean()) {
             return; // After Ctrl-C, a build tool soon kills this JVM.
+        }
+        if (neverIdle) {
+            return;
         }
         Map<String, Double> idleRates = new ConcurrentHashMap<>();
         Map<String, Double> means =

@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
+import dev.faultline.harness.client.internal.OnlyWatches;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.Field;
@@ -63,7 +64,7 @@ public final class ParticipantFactory {
         // The held messages of a call-point search show that the application used its containers.
         boolean searchesCalls = CallTrap.areIn(test.settings().get(Setting.TRAP));
         if (test.system() instanceof ServesOneApplication && !searchesCalls) {
-            all.add(new PacketCounter(run.folder, run::isStopped));
+            all.add(new PacketCounter(run.folder, run::isStopped, test.workload() instanceof OnlyWatches));
         }
         all.add(new TierHealthChecks(test));
         if (!test.monitoring().equals(Monitoring.NONE)) {

@@ -10,6 +10,7 @@ import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.junit.internal.AttachedCluster;
 import dev.faultline.harness.junit.internal.LambdaWorkload;
+import dev.faultline.harness.junit.internal.job.RecurringJobWorkload;
 import dev.faultline.harness.junit.internal.lock.LeasedLockWorkload;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
@@ -86,7 +87,8 @@ public final class AnalyzeCommand implements Callable<Integer> {
 
     /** What it takes to check a stored run again. */
     record Parts(SystemUnderTest system, Workload<?> workload, Options options) {
-        private static final List<Workload<?>> ONLY_IN_JUNIT = List.of(new LambdaWorkload(), new LeasedLockWorkload());
+        private static final List<Workload<?>> ONLY_IN_JUNIT =
+                List.of(new LambdaWorkload(), new LeasedLockWorkload(), new RecurringJobWorkload(false));
 
         static Parts of(RunFolder folder, TestRecord test, ClassPathOption known) {
             SystemUnderTest system =

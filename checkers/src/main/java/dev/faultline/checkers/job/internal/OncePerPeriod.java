@@ -1,0 +1,109 @@
+package dev.faultline.checkers.job.internal;
+
+import dev.faultline.checkers.history.History;
+import dev.faultline.checkers.history.Operation;
+import dev.faultline.checkers.internal.FindingChecker;
+import dev.faultline.checkers.verdict.Cited;
+import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.checkers.verdict.TellsVacuity;
+import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.checkers.verdict.Witness;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Checks that a recurring job ran at most once in each period. Each successful operation returns {@link JobEvent}s, which may arrive in
+ * any order. A run that never finished has <i>crashed</i>. No later event can undo a violation, so the check can run on a prefix of
+ * the history.
+ *
+ * @param crashedMayRepeat whether a period may have further runs after a crashed one
+ */
+public record OncePerPeriod(boolean crashedMayRepeat) implements FindingChecker, TellsVacuity {
+    /** @param seenBy the first operation that showed the run */
+    private record Run(JobEvent latest, Operation seenBy) {}
+
+    private record Repeat(Run earlier, Run later) {}
+
+    @Override
+    public String name() {
+        return "once-per-period";
+    }
+
+    @Override
+    public String claim() {
+        return "the job ran at most once in each period" + (crashedMayRepeat ? ", apart from runs that crashed" : "");
+    }
+
+    @Override
+    public Finding find(History history) {
+        return FindingChecker.unlessMalformed(name(), () -> {
+            Collection<Run> runs = runs(history);
+            Map<String, Run> latestOfPeriod = new HashMap<>();
+            List<Repeat> repeats = new ArrayList<>();
+            for (Run run : runs) {
+                Run earlier = latestOfPeriod.put(run.latest.period(), run);
+                if (earlier != null && (earlier.latest.finished() || !crashedMayRepeat)) {
+                    repeats.add(new Repeat(earlier, run));
+                }
+            }
+            Map<String, Object> details = new LinkedHashMap<>();
+            details.put("periods", latestOfPeriod.size());
+            details.put("runs", runs.size());
+            details.put("unfinished runs", runs.size() - finished(runs));
+            Verdict verdict = repeats.isEmpty() ? Verdict.valid() : Verdict.invalid(witness(repeats));
+            return new Finding(name(), verdict, details);
+        });
+    }
+
+    @Override
+    public Optional<String> vacuity(History history) {
+        return finished(runs(history)) < 2
+                ? Optional.of("nothing was tested, because fewer than two runs of the job finished")
+                : Optional.empty();
+    }
+
+    private static long finished(Collection<Run> runs) {
+        return runs.stream().filter(run -> run.latest.finished()).count();
+    }
+
+    /** In the order in which they began. */
+    private static Collection<Run> runs(History history) {
+        Map<Long, Run> runs = new TreeMap<>();
+        for (Operation call : history.operations()) {
+            for (JobEvent event : call.isOk() ? JobEvent.in(call.result()) : List.<JobEvent>of()) {
+                runs.merge(
+                        event.run(),
+                        new Run(event, call),
+                        (known, added) -> new Run(event.finished() ? event : known.latest, known.seenBy));
+            }
+        }
+        return runs.values();
+    }
+
+    private Witness witness(List<Repeat> repeats) {
+        Repeat first = repeats.get(0);
+        JobEvent earlier = first.earlier.latest;
+        JobEvent later = first.later.latest;
+        List<String> story = new ArrayList<>();
+        story.add(
+                earlier.finished()
+                        ? "the first of the two runs finished"
+                        : "the first of the two runs was not seen to finish, but the test lets no crashed run repeat");
+        if (repeats.size() > 1) {
+            story.add(String.format(Locale.ROOT, "%,d runs in all repeated a period", repeats.size()));
+        }
+        return Witness.of(
+                "the job ran twice for the period that began at " + earlier.period() + ": on " + earlier.instance()
+                        + ", and again on " + later.instance(),
+                story,
+                Cited.context(first.earlier.seenBy, "saw the first run"),
+                Cited.culprit(first.later.seenBy, "saw the second run"));
+    }
+}
