@@ -191,7 +191,8 @@ public final class StackObserver {
 
     private void derive(OutageExperiments stack, RequestFile file, Consumer<String> progress) {
         Duration patience = stack.field().timeout(VISIBLE_WITHIN);
-        DerivedClients clients = new DerivedClients(file, requested(stack), patience, progress, stack.stopped());
+        DerivedClients clients =
+                new DerivedClients(file, requested(stack), stack.field().clock(), patience, progress, stack.stopped());
         clients.deriveSet();
         inspect(stack.field());
         seen.regroup();

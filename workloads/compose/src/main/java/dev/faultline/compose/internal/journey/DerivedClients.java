@@ -8,6 +8,7 @@ import dev.faultline.compose.internal.requests.RequestFile;
 import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 public final class DerivedClients {
     private final RequestFile file;
+    private final Clock clock;
     private final ClientDerivation derivation;
     private final ReplaySession session;
     private final Consumer<String> progress;
@@ -34,8 +36,14 @@ public final class DerivedClients {
 
     /** @param patience how long a write may take to become visible */
     public DerivedClients(
-            RequestFile file, Node node, Duration patience, Consumer<String> progress, BooleanSupplier stopped) {
+            RequestFile file,
+            Node node,
+            Clock clock,
+            Duration patience,
+            Consumer<String> progress,
+            BooleanSupplier stopped) {
         this.file = file;
+        this.clock = clock;
         this.derivation = new ClientDerivation(file, node, patience, progress, stopped);
         this.session = new ReplaySession(file, node, patience, stopped);
         this.progress = line -> progress.accept(Secrets.mask(line));
@@ -124,7 +132,7 @@ public final class DerivedClients {
     private void prove(Node node) {
         try {
             DerivedJourney found = journey.orElseThrow();
-            List<String> unobserved = found.prove(node);
+            List<String> unobserved = found.prove(node, clock);
             isProved = true;
             progress.accept("the journey, with " + found.writes() + (found.writes() == 1 ? " write" : " writes")
                     + ", got the recorded statuses in two replays");

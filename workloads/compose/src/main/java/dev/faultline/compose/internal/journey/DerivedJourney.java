@@ -2,6 +2,7 @@ package dev.faultline.compose.internal.journey;
 
 import dev.faultline.clients.internal.http.TrialExchange;
 import dev.faultline.compose.internal.requests.ClientTrial;
+import dev.faultline.compose.internal.requests.ReplayException;
 import dev.faultline.compose.internal.requests.ReplaySession;
 import dev.faultline.compose.internal.requests.SecretVariables;
 import dev.faultline.harness.client.ClientProcess;
@@ -31,6 +32,9 @@ public final class DerivedJourney {
     private final JourneySettings settings;
     private final SecretVariables variables;
     private Duration length = Duration.ZERO;
+
+    /** The status that the first write got when it was first sent on its own. */
+    private Optional<Integer> repeated = Optional.empty();
 
     DerivedJourney(JourneyReplay replay, JourneySettings settings, SecretVariables variables) {
         this.replay = replay;
@@ -77,11 +81,10 @@ public final class DerivedJourney {
      * @throws IllegalStateException with the step that did not work
      */
     @SuppressWarnings("try") // close() may be interrupted
-    List<String> prove(Node node) {
+    List<String> prove(Node node, Clock clock) {
         session.await(session.patience.multipliedBy(15), () -> answers(node));
         Map<String, Object> client = Map.of("journey", settings.settings(Optional.empty()));
         try (ClientProcess process = ClientTrial.process("journey", client, node, session.port)) {
-            Clock clock = Clock.system();
             JourneyRehearsal rehearsal = new JourneyRehearsal(process, clock);
             for (int i = 0; i < PROOFS; i++) {
                 session.requireRunning();
@@ -119,7 +122,8 @@ public final class DerivedJourney {
     private void requireUsual(StepResult result) {
         DraftStep step = steps.get(result.step() - 1);
         boolean elsewhere = result.status() / 100 == 3
-                && !step.isRedirectedAsRecorded(result.location().replace("#", "0"));
+                && !step.isRedirectedAsRecorded(
+                        result.location().replace("{fresh}", "").replace("#", "0"));
         if (result.status() != step.status || !result.problem().isEmpty() || elsewhere) {
             throw ReplaySession.failure(
                     name(step) + " (" + step.base.place() + "), did not work in a replay of the declaration: "
@@ -139,18 +143,15 @@ public final class DerivedJourney {
         session.value++;
         try {
             for (DraftStep form : replay.forms(write)) {
-                if (session.send(form.sent, node, TimeoutScaling.seconds(2), overdue)
-                                .status()
-                        >= 500) {
-                    session.restore(before);
-                    return false;
-                }
+                session.send(form.sent, node, TimeoutScaling.seconds(2), overdue);
             }
-            // A write such as a deletion is refused when it is repeated, which needs the stores too.
             int status = session.send(write.sent, node, TimeoutScaling.seconds(2), overdue)
                     .status();
-            return status < 500;
-        } catch (IOException e) {
+            // A write such as a deletion is refused when it is repeated, which needs the stores too.
+            repeated = repeated.or(() -> Optional.of(status).filter(first -> first < 500));
+            return status == write.status || repeated.equals(Optional.of(status));
+        } catch (IOException | ReplayException e) {
+            session.restore(before);
             return false;
         }
     }

@@ -93,7 +93,7 @@ final class DraftStep {
             return got / 100 == 2
                     ? reply.content().path("errors").isEmpty()
                     : redirects || (isRead() && (got == 404 || got == 410));
-        } else if (got != status) {
+        } else if (got != status || (base.hasPassword() && !hasTokens(reply))) {
             return false;
         } else if (got / 100 == 3) {
             return isRedirectedAsRecorded(
@@ -104,6 +104,13 @@ final class DraftStep {
                 && (isRead()
                         || first.stream()
                                 .allMatch(one -> DeclaredStep.of(base, one).accepts(reply)));
+    }
+
+    /** A login may fail with 200. */
+    private boolean hasTokens(TrialExchange reply) {
+        return recorded.values().stream()
+                .filter(value -> value.isToken() && value.place().startsWith("/"))
+                .allMatch(token -> reply.find(token.place()).isPresent());
     }
 
     /** A form that is refused may redirect too, but elsewhere. A segment that looks generated may differ. */

@@ -73,7 +73,7 @@ public final class JourneyDerivation {
             }
             changed = replay(false);
         }
-        steps.forEach(step -> step.links.values().forEach(link -> link.dropIfConstant(session)));
+        steps.forEach(step -> ValueSources.dropNeedless(step, replay));
         steps.forEach(replay::prepare);
         steps.removeIf(step -> step.isOnce && step.isRead() && !isSource(step));
         markLogins();

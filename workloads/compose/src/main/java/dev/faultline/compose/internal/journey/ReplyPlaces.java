@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +25,11 @@ record ReplyPlaces(DraftStep step, FreshNames names) {
             "(?i)data|results?|items?|rows?|records?|objects?|response|body|attributes|nodes?|edges";
     private static final String FILLER = "ids?|uu?ids?|pk|number|no|key|to|from|of|new|create|add|by";
     private static final String VERSION = "(?i).*(version|revision).*|_?rev";
+
+    /** A segment or a parameter that has no ID. */
+    private static final Pattern FIXED_PART =
+            Pattern.compile("/[a-z_.-]+(?=[/?]|$)|(?<=[?&])[A-Za-z_]+=[A-Za-z_]+(?=&|$)");
+
     private static final int ROW_DEPTH_MAX = 5;
 
     /**
@@ -185,10 +192,13 @@ record ReplyPlaces(DraftStep step, FreshNames names) {
 
     /** The places of links and forms with this path and query. */
     List<String> linksTo(String target) {
-        List<String> words = Stream.of(target.replaceFirst("\\?.*", "").split("/", -1))
-                .filter(segment ->
-                        segment.matches("[a-z_-]+") && names.exactly(segment).isEmpty())
-                .map("/"::concat)
+        List<String> words = FIXED_PART
+                .matcher(target)
+                .results()
+                .map(MatchResult::group)
+                .filter(part ->
+                        names.within(part).isEmpty() && names.exactly(part).isEmpty())
+                .map(part -> part.startsWith("/") ? part : '"' + part + '"')
                 .toList();
         return step.recorded.page().stream()
                 .filter(element -> link(element).map(ReplaySession::local).equals(Optional.of(target)))

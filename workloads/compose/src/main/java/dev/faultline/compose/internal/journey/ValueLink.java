@@ -45,7 +45,10 @@ final class ValueLink {
     List<Optional<Origin>> alternatives(ReplaySession session) {
         List<Optional<Origin>> all = new ArrayList<>();
         likely.forEach(origin -> all.add(Optional.of(origin)));
-        all.add(Optional.empty());
+        // The recorded ID of a row with a fresh name belongs to another journey's thing.
+        if (likely.stream().noneMatch(origin -> origin.place.contains(Captures.FRESH))) {
+            all.add(Optional.empty());
+        }
         doubtful.forEach(origin -> all.add(Optional.of(origin)));
         List<Optional<String>> values = new ArrayList<>(List.of(Optional.empty(), valueOf(chosen, session)));
         List<Optional<Origin>> others = new ArrayList<>();

@@ -4,6 +4,7 @@ import dev.faultline.compose.internal.journey.ReplyPlaces.Place;
 import dev.faultline.compose.internal.journey.ValueLink.Origin;
 import dev.faultline.compose.internal.requests.Captures;
 import dev.faultline.compose.internal.requests.RecordedRequest;
+import dev.faultline.compose.internal.requests.ReplaySession;
 import dev.faultline.compose.internal.requests.ReplyValue;
 import dev.faultline.compose.internal.requests.RequestField;
 import dev.faultline.compose.internal.requests.Resource;
@@ -53,8 +54,6 @@ final class ValueSources {
                 link.ifPresent(found -> step.links.put(DraftStep.key(field), found));
                 open |= link.flatMap(found -> found.chosen).isEmpty()
                         && field.start() < step.base.targetEnd()
-                        && (field.kind() == RequestField.Kind.SEGMENT
-                                || field.text().length() >= DISTINCTIVE_LENGTH)
                         && field.text().matches("(?!v\\d+$).*\\d.*")
                         && names.exactly(field.decoded()).isEmpty();
             }
@@ -210,7 +209,7 @@ final class ValueSources {
 
     /** A target with a generated part that no reply has on its own may be a redirect or a link as a whole. */
     private void wholeTarget(DraftStep step, List<DraftStep> earlier) {
-        String target = step.base.line().substring(step.base.method().length() + 1, step.base.targetEnd());
+        String target = targetOf(step.base);
         List<Origin> found = new ArrayList<>();
         for (DraftStep source : earlier) {
             List<String> places = source.recorded.location().equals(target)
@@ -225,6 +224,22 @@ final class ValueSources {
         if (!found.isEmpty()) {
             step.links.put(TARGET, new ValueLink(target, found, List.of()));
         }
+    }
+
+    /** Makes the captures constants that the latest replay has shown to be needless. */
+    static void dropNeedless(DraftStep step, JourneyReplay replay) {
+        ReplaySession session = replay.session();
+        Optional<ValueLink> whole = Optional.ofNullable(step.links.remove(TARGET));
+        step.links.values().forEach(link -> link.dropIfConstant(session));
+        Optional<String> target = whole.flatMap(link -> link.chosen).flatMap(origin -> origin.valueIn(session));
+        if (target.isPresent()
+                && !ReplaySession.local(target.get()).equals(targetOf(session.fill(replay.prepare(step))))) {
+            step.links.put(TARGET, whole.orElseThrow());
+        }
+    }
+
+    private static String targetOf(RecordedRequest request) {
+        return request.line().substring(request.method().length() + 1, request.targetEnd());
     }
 
     /** The step's request with references to the chosen sources. */

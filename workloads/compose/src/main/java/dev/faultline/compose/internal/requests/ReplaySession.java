@@ -137,7 +137,7 @@ public final class ReplaySession {
     }
 
     /** The request with its cookies, and with values in place of references, except for those of pages. */
-    RecordedRequest fill(RecordedRequest request) {
+    public RecordedRequest fill(RecordedRequest request) {
         UnaryOperator<String> inUrl = text -> URLEncoder.encode(text, UTF_8).replace("+", "%20");
         String target = request.line().substring(0, request.targetEnd());
         String body = request.line().substring(request.targetEnd());

@@ -4,6 +4,7 @@ import static dev.faultline.compose.internal.journey.LoopbackApplication.PASSWOR
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.compose.internal.requests.RequestFile;
+import dev.faultline.harness.time.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,8 @@ class JourneyDerivationTest {
                 Map.of(),
                 List.of(new RequestFile.Endpoint("api", 80, 8080)));
         try (LoopbackApplication first = stack.get()) {
-            clients = new DerivedClients(file, first.node(), Duration.ofMillis(1), printed::add, () -> false);
+            clients = new DerivedClients(
+                    file, first.node(), new VirtualTime(), Duration.ofMillis(1), printed::add, () -> false);
             clients.deriveSet();
             clients.deriveJourney(first.node(), true);
         }
@@ -110,6 +112,7 @@ class JourneyDerivationTest {
             submit(user, "/notes", "/notes/1", "title=Call+Bo.");
             submit(user, "/notes", "/notes/1/close", "reason=1");
             user.send("GET /notes");
+            user.send("GET /view?mode=print&n=1");
 
             assertThat(journey(user.har(), ListPagesApplication::new))
                     .contains(
@@ -118,7 +121,9 @@ class JourneyDerivationTest {
                             "form: {csrf: '{csrf}', title: 'Grüße an Bo{fresh}', 'tag[]': [\"1\", \"2\"]}",
                             "title: 'Call Bo{fresh}.'",
                             "end of html tr:contains(Grüße an Bo{fresh}) a[href*=/notes/] @href",
-                            "POST /notes/{note_id}/close")
+                            "POST /notes/{note_id}/close",
+                            "html tr:contains(Call Bo{fresh}) a[href*=/view][href*=\"mode=print\"] @href",
+                            "GET {link}")
                     .doesNotContain(PASSWORD, cookie, "observed");
         }
     }

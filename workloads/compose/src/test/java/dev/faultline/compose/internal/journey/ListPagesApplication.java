@@ -5,13 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import java.net.URLDecoder;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Forms with single-use tokens, each of which redirects to the list of all notes. Only that list's links have a note's ID. */
+/** Forms with single-use tokens. Only the links in the list of all notes have a note's ID. */
 final class ListPagesApplication extends LoopbackApplication {
     private final String session = "sid=" + UUID.randomUUID();
     private final Set<String> tokens = new HashSet<>();
@@ -33,8 +34,12 @@ final class ListPagesApplication extends LoopbackApplication {
         } else if (request.equals("GET /notes")) {
             return page(notes.entrySet().stream()
                     .map(note -> "<tr><td>%2$s<td><a href=/notes/%1$d>Open</a><form action=/notes/%1$d/close></form>"
+                            .concat("<a href=/view?mode=print&amp;n=%1$d>Print</a>")
                             .formatted(note.getKey(), note.getValue()))
                     .collect(Collectors.joining("", "<table>", "</table>")));
+        } else if (request.equals("GET /view")) {
+            return page(notes.get(
+                    Integer.valueOf(exchange.getRequestURI().getQuery().replaceAll("\\D", ""))));
         } else if (!request.matches("POST /notes(/\\d+(/close)?)?")) {
             return new Answer(404, "");
         }
@@ -44,7 +49,8 @@ final class ListPagesApplication extends LoopbackApplication {
                 request.endsWith("/close")
                         ? notes.get(id) + " (closed)"
                         : form.replaceFirst(".*title=([^&]*).*", "$1"));
-        return new Answer(302, "/notes");
+        String slug = notes.get(id).toLowerCase(Locale.ROOT).replaceAll("\\W", "");
+        return new Answer(302, request.matches("POST /notes/\\d+") ? "/notes/" + slug : "/notes");
     }
 
     private Answer page(String content) {
