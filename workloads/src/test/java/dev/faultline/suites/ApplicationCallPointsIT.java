@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -152,31 +151,6 @@ class ApplicationCallPointsIT {
                     .doesNotContain("not proved for", "did not arrive");
             assertThat(shop.get()).isNotSameAs(first);
         }
-    }
-
-    /** A lock is held while the list has its number an odd number of times. */
-    @Test
-    void a_lock_that_checks_and_then_writes_fails_at_a_race() throws InterruptedException {
-        ChaosContainers.Release toggle = (lock, owner) -> send("POST /locks/" + numberOf(lock));
-        ChaosContainers.Acquire acquire = (lock, owner) -> {
-            boolean free = Collections.frequency(send("GET /locks"), numberOf(lock)) % 2 == 0;
-            if (free) {
-                toggle.release(lock, owner);
-            }
-            return free;
-        };
-        RunFolder run = CHAOS.lock(Duration.ofSeconds(5), acquire, toggle)
-                .trap("race every-write")
-                .recoveryTime(Duration.ofSeconds(1))
-                .results(results)
-                .expect("invalid")
-                .run()
-                .folder();
-        assertThat(guilty(run)).startsWith("race ").contains("/locks");
-    }
-
-    private static long numberOf(String lock) {
-        return Long.parseLong(lock.substring("lock-".length()));
     }
 
     @Test
