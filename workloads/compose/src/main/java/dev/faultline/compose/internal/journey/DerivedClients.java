@@ -78,6 +78,12 @@ public final class DerivedClients {
             } catch (IllegalStateException e) {
                 dropJourney(e);
             }
+        } else if (file.journey().stream()
+                        .filter(exchange ->
+                                !exchange.request().isQuery() && !DraftStep.seemsToLogIn(exchange.request()))
+                        .count()
+                > 1) {
+            progress.accept("there is no journey, because it needs two writes that have no password");
         }
         if (set.isEmpty() && journey.filter(found -> !found.needsNewStack()).isPresent()) {
             prove(node);

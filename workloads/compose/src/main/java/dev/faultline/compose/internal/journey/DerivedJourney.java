@@ -99,6 +99,8 @@ public final class DerivedJourney {
                 lines.add("no read shows what " + name(write)
                         + ", changes; add such a read after it, and remove its \"observed: false\"");
             }
+            // A step without a fresh name may fail once an incomplete journey has left its row behind.
+            rehearsal.replay().forEach(this::requireUsual);
             return lines;
         } catch (IllegalStateException e) {
             throw e;

@@ -73,10 +73,13 @@ final class DraftStep {
 
     /** Whether its path says that it logs in, and not that it registers a user or creates a named token. */
     boolean seemsToLogIn() {
-        return !isRead()
-                && (base.hasPassword()
-                        ? base.path().matches("(?i)(?!.*(regist|sign.?up)).*(log.?[io]n|sign.?in|session|token|auth).*")
-                        : base.path().matches("(?i).*/(log.?in|sign.?in|authenticate|(access_)?token)/?"));
+        return !isRead() && seemsToLogIn(base);
+    }
+
+    static boolean seemsToLogIn(RecordedRequest write) {
+        return write.hasPassword()
+                ? write.path().matches("(?i)(?!.*(regist|sign.?up)).*(log.?[io]n|sign.?in|session|token|auth).*")
+                : write.path().matches("(?i).*/(log.?in|sign.?in|authenticate|(access_)?token)/?");
     }
 
     /** Whether its target or its body has a fresh name or a value of an earlier reply. */

@@ -8,6 +8,7 @@ import dev.faultline.compose.internal.requests.ReplaySession;
 import dev.faultline.compose.internal.requests.RequestField;
 import dev.faultline.compose.internal.requests.RequestFile;
 import dev.faultline.harness.secret.Secrets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -65,6 +66,7 @@ public final class JourneyDerivation {
         }
         steps.removeIf(step -> file.isPoll(step.base) && isIdle(step) && !showsJourney(step));
         Optional<DraftStep> changed = replay(true);
+        steps.removeAll(steps.stream().filter(this::isNavigation).toList());
         for (int replays = 1; replays == 1 || changed.isPresent(); replays++) {
             if (replays == REPLAYS_MAX) {
                 throw ReplaySession.failure(
@@ -183,6 +185,37 @@ public final class JourneyDerivation {
     private boolean isSource(DraftStep step) {
         return replay.after(step).stream()
                 .anyMatch(later -> replay.sources(later).contains(step));
+    }
+
+    /**
+     * Whether it is a page that a browser only passed through. Such a page often lists the things of all journeys, and
+     * fills up. It stays if it begins the session, or is a list that shows the write before it when no other read does.
+     */
+    private boolean isNavigation(DraftStep page) {
+        if (!file.isRecording || !page.base.headers().getOrDefault("Accept", "").contains("html") || !isIdle(page)) {
+            return false;
+        }
+        List<DraftStep> run = new ArrayList<>();
+        replay.before(page).forEach(step -> {
+            if (!step.isRead()) {
+                run.clear();
+            }
+            run.add(step);
+        });
+        List<DraftStep> next =
+                replay.after(page).stream().takeWhile(DraftStep::isRead).toList();
+        run.addAll(next);
+        boolean followsWrite =
+                !run.isEmpty() && run.get(0).isTested() && !run.get(0).seemsToLogIn();
+        boolean isOnlyRead = followsWrite
+                && run.stream().noneMatch(step -> step.isRead() && step.isAboutJourney())
+                && steps.stream()
+                        .anyMatch(step ->
+                                step.isRead() && step.base.path().equals(page.base.path()) && showsJourney(step));
+        boolean beginsSession = settingCookies.contains(page)
+                && next.isEmpty()
+                && replay.before(page).stream().allMatch(DraftStep::isRead);
+        return !isOnlyRead && !beginsSession;
     }
 
     /** A poll of a list may be the only read that shows a write. */

@@ -106,13 +106,16 @@ class JourneyDerivationTest {
     void forms_take_their_tokens_from_pages_and_their_ids_from_the_row_with_the_fresh_name() throws IOException {
         try (ListPagesApplication recorded = new ListPagesApplication()) {
             Recording user = new Recording(recorded);
+            user.headers.put("Accept", "text/html");
             String cookie = submit(user, "/login", "/login", "user=ann&password=" + PASSWORD);
             user.headers.put("Cookie", cookie);
+            user.send("GET /home");
             submit(user, "/notes", "/notes", "title=Gr%C3%BC%C3%9Fe+an+Bo&tag%5B%5D=1&tag%5B%5D=2");
             submit(user, "/notes", "/notes/1", "title=Call+Bo.");
-            submit(user, "/notes", "/notes/1/close", "reason=1");
             user.send("GET /notes");
             user.send("GET /view?mode=print&n=1");
+            submit(user, "/notes", "/notes/1/close", "reason=1");
+            user.send("GET /notes");
 
             assertThat(journey(user.har(), ListPagesApplication::new))
                     .contains(
@@ -124,7 +127,7 @@ class JourneyDerivationTest {
                             "POST /notes/{note_id}/close",
                             "html tr:contains(Call Bo{fresh}) a[href*=/view][href*=\"mode=print\"] @href",
                             "GET {link}")
-                    .doesNotContain(PASSWORD, cookie, "observed");
+                    .doesNotContain(PASSWORD, cookie, "observed", "/home");
         }
     }
 
@@ -185,6 +188,17 @@ class JourneyDerivationTest {
         assertThat(section).startsWith("client:").contains("journey:").doesNotContain("set:");
         assertThat(starts).isOne();
         assertThat(clients.withoutSet()).last().asString().contains("add --write 'line 3' or --write 'line 4'");
+    }
+
+    @Test
+    void it_says_why_writes_with_a_password_give_no_journey() throws IOException {
+        derive(SCRIPT + """
+                curl -H "$AUTH" api/repos --json '{"name": "locked", "password": "only-for-bo"}'
+                curl -H "$AUTH" api/repos --json '{"name": "draft"}'
+                curl -H "$AUTH" api/repos/draft
+                """, TrackerApplication::new);
+
+        assertThat(printed).contains("there is no journey, because it needs two writes that have no password");
     }
 
     @Test

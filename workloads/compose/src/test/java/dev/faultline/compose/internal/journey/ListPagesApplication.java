@@ -37,6 +37,8 @@ final class ListPagesApplication extends LoopbackApplication {
                             .concat("<a href=/view?mode=print&amp;n=%1$d>Print</a>")
                             .formatted(note.getKey(), note.getValue()))
                     .collect(Collectors.joining("", "<table>", "</table>")));
+        } else if (request.equals("GET /home")) {
+            return page("Welcome");
         } else if (request.equals("GET /view")) {
             return page(notes.get(
                     Integer.valueOf(exchange.getRequestURI().getQuery().replaceAll("\\D", ""))));
