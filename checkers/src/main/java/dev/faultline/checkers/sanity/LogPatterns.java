@@ -1,5 +1,6 @@
 package dev.faultline.checkers.sanity;
 
+import dev.faultline.checkers.internal.DamageWords;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Verdict;
@@ -22,7 +23,7 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
     /**
      * Fatal messages of programs in common languages. Each matches only where a message begins or a level is named, so
      * that an option such as {@code --panic-on-oom}, a field {@code "panic":false} or a file {@code fatal.log} does not
-     * count.
+     * count. They include words about damaged data, such as "checksum mismatch", which a run takes only for a clue.
      */
     public static final LogPatterns DEFAULT = new LogPatterns(
             List.of(
@@ -49,18 +50,9 @@ public record LogPatterns(List<Pattern> alarms, List<Pattern> ignored) {
                     // MariaDB and MySQL, InnoDB, Galera, Redis and Valkey.
                     Pattern.compile(
                             "\\[ERROR] \\S+ got signal \\d+|InnoDB: Assertion failure|WSREP: Inconsistency detected|BUG REPORT START"),
-                    // Corruption as etcd, Kafka, Redis, PostgreSQL and Cassandra report it. Lines about a check for
-                    // corruption, or about its absence, do not match.
-                    Pattern.compile(
-                            "(?<!\\bno )(?<!without )(?<!for )\\b(?:data|file|database|log|wal|page|index|block|record)"
-                                    + " (?:is )?corrupt(?:ed|ion)?\\b(?![ -]check)",
-                            Pattern.CASE_INSENSITIVE),
-                    Pattern.compile(
-                            "(?<!\\bno )\\bcorrupt(?:ed)? (?:data|file|database|log|wal|page|index|block|record)\\b",
-                            Pattern.CASE_INSENSITIVE),
-                    Pattern.compile(
-                            "(?<!\\bno )\\b(?:checksum|crc|hash) (?:mismatch|does not match)\\b|\\bdata inconsistency\\b",
-                            Pattern.CASE_INSENSITIVE)),
+                    DamageWords.IS_CORRUPT,
+                    DamageWords.CORRUPT_THING,
+                    DamageWords.MISMATCH),
             List.of(
                     // PostgreSQL logs FATAL when one session ends. These sessions end because the server starts, stops
                     // or crashes, or the client is gone. Drivers quote the messages with one space.

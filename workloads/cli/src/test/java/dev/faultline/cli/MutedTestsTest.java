@@ -60,6 +60,18 @@ class MutedTestsTest {
     }
 
     @Test
+    void two_panics_in_one_file_have_different_symptoms_and_a_released_mute_matches_both() {
+        String place = "thread 'main' panicked at src/store.rs:53:9:";
+        String index = Symptoms.ofLogLine(place + " index out of bounds: the len is 3");
+        String unwrap = Symptoms.ofLogLine(place + " called `Option::unwrap()` on a `None` value");
+
+        assertThat(index).endsWith("index out of bounds: the len is #");
+        assertThat(Symptoms.matches(index, unwrap)).isFalse();
+        assertThat(List.of(index, unwrap))
+                .allMatch(symptom -> Symptoms.matches("logs: thread 'main' panicked at src/store.rs:#:", symptom));
+    }
+
+    @Test
     void different_errors_behind_one_long_prefix_have_different_symptoms() {
         String prefix = "Servlet.service() threw an exception. ".repeat(4);
         String memory = Symptoms.ofLogLine(prefix + "java.lang.OutOfMemoryError: Java heap space");

@@ -141,6 +141,21 @@ class TracedFailuresTest {
     }
 
     @Test
+    void a_panic_is_quoted_with_the_message_on_its_next_line() throws IOException {
+        String panic = "if len(elements) == 3: log(\"thread 'main' panicked at a.rs:5:9:\\nno leader\")";
+
+        assertThat(String.join("\n", run(1, panic, "--time-limit=8"))).contains("panicked at a.rs:5:9: no leader");
+        assertThat(trace("--story")).containsPattern("\n> .* prints: thread 'main' panicked");
+    }
+
+    @Test
+    void words_about_damage_are_printed_as_a_clue() throws IOException {
+        List<String> out = run(0, "if len(elements) == 3: log('INFO checksum mismatch at 7')", KILLS);
+
+        assertThat(String.join("\n", out)).contains("n1 logged \"checksum mismatch at 7\", which is only a clue");
+    }
+
+    @Test
     void a_shrunk_loss_is_traced_to_the_final_read_and_its_add_is_not_called_impossible() throws IOException {
         run(1, "if restarted: elements.clear()", KILLS);
         shrink();

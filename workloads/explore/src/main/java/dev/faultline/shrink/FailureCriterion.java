@@ -31,7 +31,7 @@ sealed interface FailureCriterion {
     record SameViolation(Harm harm, List<String> messages) implements FailureCriterion {
         private static List<String> messages(VerdictRecord verdict) {
             return Symptoms.fatalMessages(verdict).stream()
-                    .map(Symptoms::folded)
+                    .map(Symptoms::ofLogLine)
                     .toList();
         }
 

@@ -1,5 +1,6 @@
 package dev.faultline.harness.report.stored;
 
+import dev.faultline.harness.store.internal.PanicMessages;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -104,6 +105,7 @@ final class LogReader {
                 .flatMap(found -> found.details().get(LogPatterns.MESSAGES) instanceof List<?> messages
                         ? messages.stream().map(String::valueOf)
                         : Stream.<String>empty())
+                .map(PanicMessages::withoutMessage)
                 .flatMap(quote -> Stream.of(quote, new String(quote.getBytes(ISO_8859_1), UTF_8)))
                 .map(quote -> LogLineClassifier.withoutColors(quote).strip())
                 .map(quote -> quote.substring(0, Math.min(200, quote.length())))

@@ -38,12 +38,12 @@ public final class Symptoms {
 
     private Symptoms() {}
 
-    /** Whether a mute or a test history lists this symptom, perhaps by the name that it had in release 0.6. */
+    /** Whether a mute or a test history lists this symptom, perhaps by the name that it had in an earlier release. */
     public static boolean matches(String listed, String symptom) {
         return listed.equals(symptom) || listed.equals(releasedName(symptom));
     }
 
-    /** The name that a symptom had in release 0.6. */
+    /** The name that a symptom had before it was made more precise. */
     public static String releasedName(String symptom) {
         if (symptom.contains(OMITTED)) {
             return symptom.substring(0, symptom.lastIndexOf(OMITTED));
@@ -88,8 +88,16 @@ public final class Symptoms {
         return OF_LOGS + foldedLogLine(decoded.substring(0, Math.min(decoded.length(), STORED_CHARS_MAX)));
     }
 
-    /** A logger's prefix may fill the whole symptom, so the alarming words after it are added. */
+    /** The message of a panic comes last, so that a mute of its place alone matches. */
     private static String foldedLogLine(String line) {
+        return withAlarmingWords(PanicMessages.withoutMessage(line))
+                + PanicMessages.messageIn(line)
+                        .map(message -> OMITTED + folded(message))
+                        .orElse("");
+    }
+
+    /** A logger's prefix may fill the whole symptom, so the alarming words after it are added. */
+    private static String withAlarmingWords(String line) {
         String start = folded(line);
         return LogPatterns.DEFAULT.alarms().stream()
                 .flatMap(alarm -> alarm.matcher(line).results())

@@ -1,5 +1,7 @@
 package dev.faultline.harness.run.internal.crashpoints;
 
+import dev.faultline.harness.store.internal.PanicMessages;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
 import dev.faultline.harness.fault.Field;
@@ -62,14 +64,14 @@ final class FatalLinesByTrial {
         List<String> tail =
                 NodeLogs.last(field.system(), field.cluster(), field.cluster().node(node), TAIL_LINES);
         List<String> added = LogLineClassifier.added(tails.getOrDefault(node, List.of()), tail);
-        List<String> fatal = FatalLogCheck.fatalAmong(
-                        added, field.system(), node, faults.record(), mayExit && !hadError)
+        List<String> fatal = new FatalLogCheck(faults.record(), ReleaseBehavior.present())
+                .fatalAmong(added, field.system(), node, mayExit && !hadError)
                 .distinct()
                 .toList();
         tails.put(node, tail);
         if (hadError) {
             // A mere clue becomes fatal if the node stays down, so it needs its excuse too.
-            added.stream()
+            PanicMessages.joined(added.stream())
                     .filter(line -> LogPatterns.DEFAULT.alarms(line) && !fatal.contains(line))
                     .forEach(line -> reactions.add(new DiskErrorReactions.Line(node, line)));
         }

@@ -28,6 +28,11 @@ public final class ReleaseBehavior {
         this.release = Release.of(release);
     }
 
+    /** The behavior of a new run. */
+    public static ReleaseBehavior present() {
+        return of(Map.of());
+    }
+
     /** The behavior of a run with these options. */
     public static ReleaseBehavior of(Options options) {
         return of(options.all());
@@ -149,6 +154,11 @@ public final class ReleaseBehavior {
     /** Whether the logs of a user's images count by what happened to their processes, and not by the names of levels. */
     public boolean decidesCrashesByProcesses() {
         return isAfter(Release.V0_6);
+    }
+
+    /** Whether words about damaged data in a log are only a clue, and a panic is quoted with its message. */
+    public boolean takesLogWordsForClues() {
+        return isAfter(Release.V0_7);
     }
 
     /** Whether a metastable failure on a saturated machine is UNKNOWN. */

@@ -64,18 +64,21 @@ final class CrashRules {
         Optional<UserImageLogCheck> ofImages = RunsUserImages.patternsOf(run.system())
                 .filter(declared -> run.behavior().decidesCrashesByProcesses())
                 .map(declared -> new UserImageLogCheck(
-                        run.folder(), run.faults(), Instant.parse(run.test().startedAt()), declared));
+                        run.folder(), run.faults(), Instant.parse(run.test().startedAt()), declared, run.behavior()));
+        FatalLogCheck search = new FatalLogCheck(run.faults(), run.behavior());
         Finding logs = ofImages.map(UserImageLogCheck::judge)
-                .orElseGet(() -> FatalLogCheck.judge(
+                .orElseGet(() -> search.judge(
                         run.folder(),
-                        run.faults(),
-                        common -> run.system() instanceof HasLogPatterns own ? own.logPatterns(common) : common,
-                        run.behavior().readsLogsStrictly()));
+                        common -> run.system() instanceof HasLogPatterns own ? own.logPatterns(common) : common));
         List<RuleResult> results = new ArrayList<>(List.of(RuleResult.check(logs, Cause.FATAL_LOG, Cause.NO_LOG)));
         results.addAll(RuleResult.doubts(
                 Cause.NO_LOG,
                 FatalLogCheck.missing(run.folder(), run.test(), run.system().logs()).stream()));
         ofImages.ifPresent(check -> results.addAll(remarks(run, check, logs)));
+        search.clues()
+                .limit(REMARKS_MAX)
+                .forEach(clue -> results.add(
+                        new RuleResult.Remark(Role.REMARK.clause("log line", TerminalSanitizer.line(clue)), false)));
         long lines = logs.details().get("lines") instanceof Long count ? count : 0;
         results.addAll(
                 lines == 0 && run.system().logs().isEmpty()

@@ -1,5 +1,8 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
+import dev.faultline.checkers.internal.DamageWords;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
+import dev.faultline.harness.run.internal.legacy.DamageExcuses;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.internal.LogLineClassifier;
 import java.util.ArrayDeque;
@@ -21,9 +24,9 @@ public final class CrashSignScanner {
         DEFECT,
         /** A process or a thread has died of a panic or an abort. */
         DEATH,
-        /** Corrupt data, and its repair. */
+        /** Corrupt data, and its repair, which only the runs of release 0.7 tell from a clue. */
         REPAIR,
-        /** Alarming words that a process can outlive: a level, a quoted error or a recovered panic. */
+        /** Alarming words that a process can outlive: a level, a quoted error, a recovered panic or damaged data. */
         CLUE
     }
 
@@ -50,6 +53,8 @@ public final class CrashSignScanner {
             .alarm("WSREP: Inconsistency detected")
             .alarms();
 
+    private static final List<Pattern> REPLICAS = List.of(FatalLogCheck.INCONSISTENT_REPLICAS);
+
     private static final List<Pattern> DEATHS = List.of(
             // Go's runtime begins the line, unless a supervisor adds its prefix.
             Pattern.compile("(?:^|\\| |^\\d{4}-[-\\d:.TZ ]+ )(?:panic|fatal error): "),
@@ -71,15 +76,6 @@ public final class CrashSignScanner {
     /** Gunicorn itself aborts a worker that a fault has stalled. */
     private static final Pattern TIMED_OUT_WORKER = Pattern.compile("WORKER TIMEOUT (\\(pid:\\d+\\))");
 
-    private static final Pattern DAMAGE = Pattern.compile("(?i)corrupt|mismatch|does not match|inconsistency");
-    private static final Pattern GUESSED_DAMAGE = Pattern.compile(
-            "(?i)\\b(?:probably|may|might|(?:can|could) (?:lead|cause|result)|risk of|avoid|prevent)\\b.{0,40}corrupt");
-    private static final Pattern REPAIR = Pattern.compile(
-            "(?i)\\b(?:(?:truncat|discard|repair)(?:ing|ed)|rebuil(?:ding|t)|(?:attempt|start)ing .{0,20}repair)\\b");
-    private static final Pattern REPAIR_IN_LINE = Pattern.compile("(?i)\\b(?:dropp|skipp|ignor|recover)(?:ing|ed)\\b");
-    private static final Pattern NO_REPAIR = Pattern.compile(
-            "(?i)(?:\\bnot|cannot|\\bbe|unable to|failed to|error|while) (?:repair|rebuil|recover|truncat)|(?:repair|rebuild|recovery) failed");
-
     /** How many of the following lines may show that a panic was recovered, or that damage was repaired. */
     private static final int CONTEXT_LINES = 4;
 
@@ -90,6 +86,7 @@ public final class CrashSignScanner {
 
     private final LogPatterns declared;
     private final List<Pattern> expected;
+    private final ReleaseBehavior behavior;
     private final Deque<String> ahead = new ArrayDeque<>();
     private final Set<String> timedOutWorkers = new HashSet<>();
     private int mayAbortUntil = -1;
@@ -98,7 +95,8 @@ public final class CrashSignScanner {
      * @param declared the user's own patterns
      * @param expected the lines that faults cause, after which a process may abort on purpose
      */
-    public CrashSignScanner(LogPatterns declared, List<Pattern> expected) {
+    public CrashSignScanner(LogPatterns declared, List<Pattern> expected, ReleaseBehavior behavior) {
+        this.behavior = behavior;
         this.declared = declared;
         this.expected = expected;
     }
@@ -155,22 +153,21 @@ public final class CrashSignScanner {
     }
 
     private Kind ofAlarm(String line) {
-        if (!reportsDamage(line) || GUESSED_DAMAGE.matcher(line).find()) {
+        if (behavior.takesLogWordsForClues()) {
+            return find(REPLICAS, line).isPresent() ? Kind.DEFECT : Kind.CLUE;
+        }
+        if (!reportsDamage(line) || DamageExcuses.isGuess(line)) {
             return Kind.CLUE;
         }
-        String context = line + "\n" + String.join("\n", ahead);
-        boolean repairs =
-                REPAIR.matcher(context).find() || REPAIR_IN_LINE.matcher(line).find();
-        return repairs && !NO_REPAIR.matcher(context).find() ? Kind.REPAIR : Kind.DEFECT;
+        return DamageExcuses.isRepaired(line, ahead) ? Kind.REPAIR : Kind.DEFECT;
     }
 
     private static boolean reportsDamage(String line) {
-        return LogPatterns.DEFAULT.alarms().stream()
-                .flatMap(alarm -> alarm.matcher(line).results())
-                .anyMatch(words -> DAMAGE.matcher(words.group()).find());
+        return find(DamageWords.ALL, line).isPresent();
     }
 
-    private static Optional<String> find(List<Pattern> patterns, String line) {
+    /** The line from the words that the first matching pattern finds. */
+    static Optional<String> find(List<Pattern> patterns, String line) {
         for (Pattern pattern : patterns) {
             Matcher words = pattern.matcher(line);
             if (words.find()) {

@@ -1,5 +1,10 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
+import dev.faultline.harness.store.internal.PanicMessages;
+import dev.faultline.harness.cluster.Excerpts;
+import dev.faultline.checkers.internal.DamageWords;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
+import dev.faultline.harness.run.internal.legacy.DamageExcuses;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.harness.internal.FileTrees;
@@ -37,21 +42,33 @@ import org.jspecify.annotations.Nullable;
 
 /** Searches the nodes' logs for fatal messages. */
 public final class FatalLogCheck {
+    /** How etcd reports that its replicas differ. */
+    static final Pattern INCONSISTENT_REPLICAS =
+            Pattern.compile("(?i)(?<!\\bno )\\b(?:found data inconsistency|data inconsistency (?:detected|with peers))");
+
     private static final LogPatterns WITH_SANITIZERS = withSanitizers(LogPatterns.DEFAULT);
 
-    private static final LogPatterns ANY_LINE = new LogPatterns(List.of(), List.of()).alarm(".");
+    private static final LogPatterns WITHOUT_WORDS = new LogPatterns(
+            Stream.concat(WITH_SANITIZERS.alarms().stream(), Stream.of(INCONSISTENT_REPLICAS))
+                    .filter(alarm -> !DamageWords.ALL.contains(alarm))
+                    .toList(),
+            WITH_SANITIZERS.ignored());
 
-    /** A sound store detects a torn write by its checksum, says so, and cuts it off. A line with a sign of a crash still counts. */
-    private static final String REPAIRED =
-            "(?i)^(?!.*(?:panic|fatal|emerg|assert|terminate|sig(?:segv|abrt|bus)| C \\| |not repair|cannot|failed to))"
-                    + "(?=.*(?:corrupt|checksum|crc)).*\\b(?:truncat|discard|drop|skip|ignor|repair)";
+    private static final LogPatterns ANY_LINE = new LogPatterns(List.of(), List.of()).alarm(".");
 
     /** Chooses the fatal lines of a log, counted from 0. */
     interface LineSelector {
         BitSet select(String node, Path log) throws IOException;
     }
 
-    private FatalLogCheck() {}
+    private final FaultsRecord faults;
+    private final ReleaseBehavior behavior;
+    private final Map<String, String> clues = new TreeMap<>();
+
+    public FatalLogCheck(FaultsRecord faults, ReleaseBehavior behavior) {
+        this.faults = faults;
+        this.behavior = behavior;
+    }
 
     /** Also matches the reports of Go's race detector and of the sanitizers, after which a process may keep running. */
     static LogPatterns withSanitizers(LogPatterns patterns) {
@@ -65,27 +82,41 @@ public final class FatalLogCheck {
      * Ignores the lines that the run's faults are expected to cause. A disk fault causes them only on its targets.
      *
      * @param ofSystem adds the system's own patterns
-     * @param strict whether sanitizers count, and a disk fault excuses lines only on its own nodes
      */
-    public static Finding judge(
-            RunFolder folder, FaultsRecord faults, UnaryOperator<LogPatterns> ofSystem, boolean strict) {
-        return search(folder, faults, strict ? WITH_SANITIZERS : LogPatterns.DEFAULT, ofSystem, strict, null);
+    public Finding judge(RunFolder folder, UnaryOperator<LogPatterns> ofSystem) {
+        return search(folder, commonPatterns(), ofSystem, null);
     }
 
     /** The same for lines that are chosen by more than their text. */
-    static Finding judge(RunFolder folder, FaultsRecord faults, LineSelector selector) {
-        return search(folder, faults, ANY_LINE, UnaryOperator.identity(), true, selector);
+    Finding judge(RunFolder folder, LineSelector selector) {
+        return search(folder, ANY_LINE, UnaryOperator.identity(), selector);
     }
 
-    private static Finding search(
-            RunFolder folder,
-            FaultsRecord faults,
-            LogPatterns base,
-            UnaryOperator<LogPatterns> ofSystem,
-            boolean strict,
-            @Nullable LineSelector selector) {
-        Predicate<Window> everywhere = fault -> !strict || !fault.includes("disk");
-        LogPatterns common = ofSystem.apply(patterns(base, faults, everywhere));
+    /** After {@link #judge}, a sentence for each node on its first line about damaged data that no fault explains. */
+    public Stream<String> clues() {
+        return clues.entrySet().stream().map(clue -> clue(clue.getKey(), clue.getValue()));
+    }
+
+    static String clue(String node, String excerpt) {
+        return node + " logged \"" + Excerpts.line(excerpt) + "\", which is only a clue";
+    }
+
+    private LogPatterns commonPatterns() {
+        if (behavior.takesLogWordsForClues()) {
+            return WITHOUT_WORDS;
+        }
+        return behavior.readsLogsStrictly() ? WITH_SANITIZERS : LogPatterns.DEFAULT;
+    }
+
+    /** The lines of a log as they are checked. */
+    Stream<String> asChecked(Stream<String> lines) {
+        return behavior.takesLogWordsForClues() ? PanicMessages.joined(lines) : lines;
+    }
+
+    private Finding search(
+            RunFolder folder, LogPatterns base, UnaryOperator<LogPatterns> ofSystem, @Nullable LineSelector selector) {
+        Predicate<Window> everywhere = fault -> !behavior.readsLogsStrictly() || !fault.includes("disk");
+        LogPatterns common = ofSystem.apply(patterns(base, everywhere));
         DiskErrorReactions reactions = DiskErrorReactions.read(folder);
         Map<String, Iterable<String>> logs = new TreeMap<>();
         List<Stream<String>> opened = new ArrayList<>();
@@ -95,15 +126,18 @@ public final class FatalLogCheck {
                 @SuppressWarnings("StreamResourceLeak") // The finally block closes it.
                 Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1);
                 opened.add(lines);
+                lines = asChecked(lines);
                 Path name = folder.logs().relativize(file);
                 String node = name.getName(0).toString();
                 if (selector != null) {
                     lines = keep(lines, selector.select(node, file)::get);
+                } else if (behavior.takesLogWordsForClues()) {
+                    lines = notingClue(node, lines, ofSystem.apply(patterns(base, reaching(node))));
                 }
                 Predicate<Window> onlyHere =
                         everywhere.negate().and(fault -> fault.targets().contains(node));
                 if (faults.faults().stream().anyMatch(onlyHere)) {
-                    LogPatterns own = ofSystem.apply(patterns(base, faults, everywhere.or(onlyHere)));
+                    LogPatterns own = ofSystem.apply(patterns(base, everywhere.or(onlyHere)));
                     boolean hadErrors =
                             faults.faults().stream().anyMatch(onlyHere.and(fault -> fault.has(FaultEffect.FAILS_IO)));
                     BitSet stops = hadErrors ? DiskErrorExits.linesIn(file) : new BitSet();
@@ -122,6 +156,18 @@ public final class FatalLogCheck {
         }
     }
 
+    /** Notes the clue while the search reads the lines. */
+    private Stream<String> notingClue(String node, Stream<String> lines, LogPatterns patterns) {
+        LogPatterns words = new LogPatterns(DamageWords.ALL, patterns.ignored());
+        return lines.map(line -> {
+            if (!clues.containsKey(node) && words.alarms(line) && !patterns.alarms(line)) {
+                String text = new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+                clues.put(node, CrashSignScanner.find(DamageWords.ALL, text).orElse(text));
+            }
+            return line;
+        });
+    }
+
     /** Blank lines keep the numbers of the others. */
     private static Stream<String> keep(Stream<String> lines, IntPredicate numbers) {
         AtomicInteger number = new AtomicInteger();
@@ -133,32 +179,32 @@ public final class FatalLogCheck {
      *
      * @param mayExit whether a restart policy may excuse an exit of the node
      */
-    public static Stream<String> fatalAmong(
-            List<String> lines, SystemUnderTest system, String node, FaultsRecord faults, boolean mayExit) {
+    public Stream<String> fatalAmong(List<String> log, SystemUnderTest system, String node, boolean mayExit) {
+        List<String> lines = asChecked(log.stream()).toList();
         Optional<LogPatterns> declared = RunsUserImages.patternsOf(system);
         if (declared.isEmpty()) {
-            LogPatterns common = patterns(WITH_SANITIZERS, faults, reaching(node));
+            LogPatterns common = patterns(commonPatterns(), reaching(node));
             return lines.stream()
                     .filter((system instanceof HasLogPatterns own ? own.logPatterns(common) : common)::alarms);
         }
         List<Sign> signs = new ArrayList<>();
-        new CrashSignScanner(declared.get(), expectedLines(node, faults)).scan(lines.iterator(), signs::add);
+        scanner(declared.get(), node).scan(lines.iterator(), signs::add);
         return signs.stream()
                 .filter(sign -> sign.kind() == Kind.DEFECT || (sign.kind() == Kind.DEATH && !mayExit))
                 .map(sign -> lines.get(sign.index()))
-                .filter(patterns(ANY_LINE, faults, reaching(node))::alarms);
+                .filter(patterns(ANY_LINE, reaching(node))::alarms);
     }
 
-    /** The lines that the faults are expected to cause on the node. */
-    static List<Pattern> expectedLines(String node, FaultsRecord faults) {
-        return patterns(ANY_LINE, faults, reaching(node)).ignored();
+    /** A scanner that knows the lines that the faults are expected to cause on the node. */
+    CrashSignScanner scanner(LogPatterns declared, String node) {
+        return new CrashSignScanner(declared, patterns(ANY_LINE, reaching(node)).ignored(), behavior);
     }
 
     private static Predicate<Window> reaching(String node) {
         return fault -> !fault.includes("disk") || fault.targets().contains(node);
     }
 
-    private static LogPatterns patterns(LogPatterns base, FaultsRecord faults, Predicate<Window> applies) {
+    private LogPatterns patterns(LogPatterns base, Predicate<Window> applies) {
         LogPatterns patterns = base;
         List<String> expected = faults.faults().stream()
                 .filter(applies)
@@ -169,7 +215,7 @@ public final class FatalLogCheck {
             patterns = patterns.ignore(line);
         }
         boolean torn = faults.faults().stream().anyMatch(applies.and(fault -> fault.has(FaultEffect.TEARS_WRITES)));
-        return torn ? patterns.ignore(REPAIRED) : patterns;
+        return torn && !behavior.takesLogWordsForClues() ? patterns.ignore(DamageExcuses.TORN_WRITE) : patterns;
     }
 
     /** Names the nodes whose log is missing or empty, since such a log cannot show that no fatal error occurred. */

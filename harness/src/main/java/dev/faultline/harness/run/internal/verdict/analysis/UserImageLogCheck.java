@@ -1,11 +1,11 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
-import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.run.internal.verdict.analysis.CrashSignScanner.Sign;
@@ -44,6 +44,7 @@ public final class UserImageLogCheck {
 
     private final RunFolder folder;
     private final FaultsRecord faults;
+    private final FatalLogCheck search;
     private final Instant origin;
     private final LogPatterns declared;
     private final List<ExitTimes.Exit> exits;
@@ -51,7 +52,8 @@ public final class UserImageLogCheck {
     private final Map<String, Sign> clues = new TreeMap<>();
 
     /** @param origin the history's time zero */
-    public UserImageLogCheck(RunFolder folder, FaultsRecord faults, Instant origin, LogPatterns declared) {
+    public UserImageLogCheck(RunFolder folder, FaultsRecord faults, Instant origin, LogPatterns declared, ReleaseBehavior behavior) {
+        this.search = new FatalLogCheck(faults, behavior);
         this.folder = folder;
         this.faults = faults;
         this.origin = origin;
@@ -61,20 +63,19 @@ public final class UserImageLogCheck {
     }
 
     public Finding judge() {
-        return FatalLogCheck.judge(folder, faults, this::fatalLines);
+        return search.judge(folder, this::fatalLines);
     }
 
     /** After {@link #judge}, a sentence for each node on its most serious line that does not count. */
     public Stream<String> clues() {
         return clues.entrySet().stream()
-                .map(clue -> clue.getKey() + " logged \""
-                        + Excerpts.line(clue.getValue().excerpt()) + "\", which is only a clue");
+                .map(clue -> FatalLogCheck.clue(clue.getKey(), clue.getValue().excerpt()));
     }
 
     /** The setting that ignores this line, which was decoded as ISO 8859-1, and those that differ from it only in numbers. */
     public String settingToIgnore(String line) {
         StringBuilder words = new StringBuilder();
-        new CrashSignScanner(declared, List.of()).scan(List.of(line).iterator(), sign -> words.append(sign.excerpt()));
+        new CrashSignScanner(declared, List.of(), ReleaseBehavior.present()).scan(List.of(line).iterator(), sign -> words.append(sign.excerpt()));
         String text = words.isEmpty() ? line : words.toString();
         String regex = text.substring(0, Math.min(text.length(), PATTERN_LENGTH_MAX))
                 .replaceAll("[\\\\^.|?*+()\\[{]", "\\\\$0")
@@ -89,8 +90,8 @@ public final class UserImageLogCheck {
         Instant logOrigin = origin.plus(LogClockOffset.of(log));
         BitSet fatal = new BitSet();
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(Files.newInputStream(log), UTF_8))) {
-            new CrashSignScanner(declared, FatalLogCheck.expectedLines(node, faults))
-                    .scan(reader.lines().iterator(), sign -> {
+            search.scanner(declared, node)
+                    .scan(search.asChecked(reader.lines()).iterator(), sign -> {
                         long time = sign.index() < times.length ? times[sign.index()] : NO_TIME;
                         if (counts(node, sign, time, logOrigin)) {
                             fatal.set(sign.index());

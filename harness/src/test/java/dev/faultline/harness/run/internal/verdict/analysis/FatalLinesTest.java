@@ -1,10 +1,10 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.PaperSystem;
 import dev.faultline.harness.system.internal.RunsUserImages;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The lines that a crash-point search takes for fatal after a trial. It excuses the others. The disk of n1 was full. */
 class FatalLinesTest {
-    private static final FaultsRecord FULL_DISK = LogsOfBrokenDisksTest.faults("disk", "full");
+    private static final FatalLogCheck CHECK = new FatalLogCheck(LogsOfBrokenDisksTest.faults("disk", "full"), ReleaseBehavior.present());
 
     private interface WithoutProcess extends PaperSystem {
         @Override
@@ -36,9 +36,9 @@ class FatalLinesTest {
 
     @Test
     void a_product_adds_its_own_patterns() {
-        List<String> lines = List.of("listening", "panic: bad page", "split brain");
+        List<String> lines = List.of("listening", "checksum mismatch", "panic: bad page", "split brain");
 
-        assertThat(FatalLogCheck.fatalAmong(lines, new Product("split brain"), "n1", FULL_DISK, true))
+        assertThat(CHECK.fatalAmong(lines, new Product("split brain"), "n1", true))
                 .containsExactly("panic: bad page", "split brain");
     }
 
@@ -55,7 +55,7 @@ class FatalLinesTest {
             String line, String node, boolean mayExit, boolean fatal) {
         UserImage image = new UserImage(RunsUserImages.NONE);
 
-        assertThat(FatalLogCheck.fatalAmong(List.of(line), image, node, FULL_DISK, mayExit))
+        assertThat(CHECK.fatalAmong(List.of(line), image, node, mayExit))
                 .hasSize(fatal ? 1 : 0);
     }
 }

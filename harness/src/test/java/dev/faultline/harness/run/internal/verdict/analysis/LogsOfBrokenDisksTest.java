@@ -1,5 +1,7 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
+import java.util.Map;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.sanity.LogPatterns;
@@ -23,6 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LogsOfBrokenDisksTest {
     @TempDir
     Path path;
+
+    private FatalLogCheck check;
 
     static FaultsRecord faults(String kind, String shape) {
         Window window = new Window(
@@ -58,9 +62,7 @@ class LogsOfBrokenDisksTest {
         "disk, torn, C | etcdmain: proto: Record: illegal tag 0 (wire type 0), false",
         "disk, torn, WARN checksum mismatch in the last record; truncating, true",
         "disk, trap-torn, dropping a corrupt record, true",
-        "disk, trap-kill, dropping a corrupt record, false",
         "disk, torn, FATAL dropping a corrupt record, false",
-        "disk, torn, ERROR checksum mismatch in page 7, false",
         "disk, truncate, fatal error: fault, true",
         "disk, flip, panic: index out of range, false",
         "disk, full, panic: no space left on device, true",
@@ -128,7 +130,7 @@ class LogsOfBrokenDisksTest {
         eio  | n1 | sync: Input/output error;FATAL cannot go on;starting;reading;FATAL cannot go on          | false
         eio  | n1 | sync: Input/output error;panic: runtime error: invalid memory address                    | false
         eio  | n1 | sync: Input/output error;FATAL in the writer;java.lang.NullPointerException              | false
-        eio  | n1 | sync: Input/output error;checksum mismatch in page 7                                     | false
+        eio  | n1 | sync: Input/output error;FATAL checksum mismatch in page 7                               | false
         """)
     void a_deliberate_stop_may_give_its_reason_on_another_line(String shape, String node, String log, boolean passes)
             throws IOException {
@@ -142,17 +144,49 @@ class LogsOfBrokenDisksTest {
         RunFolder folder = new RunFolder(path);
         Files.writeString(Files.createDirectories(folder.logs("n1")).resolve("db.log"), line);
 
-        Finding found = FatalLogCheck.judge(folder, faults("kill", "nodes"), common -> common, true);
+        Finding found = new FatalLogCheck(faults("kill", "nodes"), ReleaseBehavior.present()).judge(folder, common -> common);
 
         List<?> messages = (List<?>) found.details().get(LogPatterns.MESSAGES);
         assertThat(Symptoms.ofLogLine(line))
                 .isEqualTo("logs: " + Symptoms.folded(messages.get(0).toString()));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "torn,      WARN checksum mismatch in the last record; truncating, true,  1",
+        "torn,      ERROR checksum mismatch in page 7,                     false, 1",
+        "trap-torn, dropping a corrupt record,                             true,  1",
+        "trap-kill, dropping a corrupt record,                             false, 1",
+        "flip,      dropping a corrupt record,                             true,  0"
+    })
+    void words_about_damage_are_a_clue_but_old_runs_keep_their_verdicts(
+            String shape, String line, boolean passed, int clues) throws IOException {
+        assertThat(passes(faults("disk", shape), "n1", line, release("0.7"))).isEqualTo(passed);
+        assertThat(check.clues()).isEmpty();
+
+        assertThat(passes(faults("disk", shape), "n1", line, false)).isTrue();
+        assertThat(check.clues()).hasSize(clues).allMatch(clue -> clue.matches("n1 logged .*(mismatch|corrupt).* only a clue"));
+    }
+
+    @Test
+    void a_report_of_inconsistent_replicas_is_more_than_a_clue() throws IOException {
+        assertThat(passes(faults("kill", "nodes"), "n1", "found data inconsistency with peers", false)).isFalse();
+        assertThat(check.clues()).isEmpty();
+    }
+
+    static ReleaseBehavior release(String number) {
+        return ReleaseBehavior.of(Map.of("as-release", number));
+    }
+
     private boolean passes(FaultsRecord faults, String node, String line, boolean oldRules) throws IOException {
+        return passes(faults, node, line, oldRules ? release("0.4") : ReleaseBehavior.present());
+    }
+
+    private boolean passes(FaultsRecord faults, String node, String line, ReleaseBehavior behavior) throws IOException {
         RunFolder folder = new RunFolder(path);
         Files.writeString(
                 Files.createDirectories(folder.logs(node)).resolve("etcd.log"), "2026-01-01 00:00:00.000000 " + line);
-        return FatalLogCheck.judge(folder, faults, common -> common, !oldRules).verdict() instanceof Valid;
+        check = new FatalLogCheck(faults, behavior);
+        return check.judge(folder, common -> common).verdict() instanceof Valid;
     }
 }

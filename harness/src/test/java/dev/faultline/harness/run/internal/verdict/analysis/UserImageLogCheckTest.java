@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.sanity.LogPatterns;
@@ -30,6 +31,7 @@ class UserImageLogCheckTest {
 
     private FaultsRecord faults = new FaultsRecord(List.of(), null, List.of());
     private LogPatterns declared = RunsUserImages.NONE;
+    private ReleaseBehavior behavior = ReleaseBehavior.present();
     private UserImageLogCheck check;
 
     /** A progress bar with carriage returns comes first. A tilde separates the lines. */
@@ -42,7 +44,7 @@ class UserImageLogCheckTest {
         Files.writeString(
                 times,
                 "\n" + (ORIGIN.plusSeconds(second).toEpochMilli() + "000\n").repeat(lines.split("~", -1).length));
-        check = new UserImageLogCheck(folder, faults, ORIGIN, declared);
+        check = new UserImageLogCheck(folder, faults, ORIGIN, declared, behavior);
         return check.judge().verdict() instanceof Invalid;
     }
 
@@ -60,6 +62,9 @@ class UserImageLogCheckTest {
         clue   § OperationalError: PANIC:  could not write to file
         clue   § HINT:  This probably means that some data is corrupted
         clue   § Picked up JAVA_TOOL_OPTIONS: -XX:AbortVMOnException=java.lang.OutOfMemoryError
+        clue   § checksum mismatch in page 7
+        clue   § level=fatal msg="checksum mismatch"
+        clue   § this may lead to data inconsistency
         clue   § installed a handler for SIGSEGV
         clue   § [CRITICAL] WORKER TIMEOUT (pid:8)~[ERROR] Worker (pid:8) was sent SIGABRT!
         clue   § WARN exited: api (exit status 1; not expected)
@@ -90,7 +95,7 @@ class UserImageLogCheckTest {
         defect § WARNING: DATA RACE
         defect § java.lang.OutOfMemoryError: Java heap space
         defect § FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory
-        defect § level=fatal msg="checksum mismatch"
+        defect § found data inconsistency with peers
         defect § panic: checksum mismatch
         """)
     void a_line_counts_by_what_became_of_its_process(String kind, String lines) throws IOException {
@@ -117,6 +122,19 @@ class UserImageLogCheckTest {
         kill  | nodes | 5  | the index is corrupt and must be rebuilt                                    | true
         kill  | nodes | 5  | corrupt page, repairing~repair failed                                       | true
         kill  | nodes | 5  | corrupt page, repairing~~~~repair failed                                    | true
+        """)
+    void only_release_0_7_took_damage_for_a_defect_unless_it_was_repaired_after_a_kill(
+            String kind, String shape, int second, String lines, boolean counted) throws IOException {
+        faults = LogsOfBrokenDisksTest.faults(kind, shape);
+        assertThat(counts(second, lines)).isFalse();
+        assertThat(check.clues()).hasSize(1);
+
+        behavior = LogsOfBrokenDisksTest.release("0.7");
+        assertThat(counts(second, lines)).isEqualTo(counted);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         kill  | nodes | 5  | worker process 29 exited on signal 9~got signal 15                          | false
         disk  | full  | 5  | PANIC:  No space left on device~~~~~process was terminated by signal 6      | false
         disk  | full  | 5  | PANIC:  No space left on device~~~~~process was terminated by signal 11     | true
@@ -134,6 +152,7 @@ class UserImageLogCheckTest {
     void a_repair_follows_a_kill_by_the_clock_of_the_engine(int aheadSeconds, int second, boolean counts)
             throws IOException {
         faults = LogsOfBrokenDisksTest.faults("kill", "nodes");
+        behavior = LogsOfBrokenDisksTest.release("0.7");
         LogClockOffset.store(new RunFolder(path).logs("n1").resolve("app.log"), Duration.ofSeconds(aheadSeconds));
 
         assertThat(counts(second, "checksum mismatch at 7~truncating the log")).isEqualTo(counts);
@@ -153,11 +172,19 @@ class UserImageLogCheckTest {
         declared = declared.alarm("Größe");
         assertThat(counts(1, "falsche Größe")).isTrue();
 
-        String line = "10:00 checksum mismatch in 'a.png' (7 $) [upload]";
+        String line = "10:00 segmentation fault in 'a.png' (7 $) [upload]";
         assertThat(counts(1, line)).isTrue();
         declared = declared.ignore(check.settingToIgnore(line).split("'", -1)[1]);
 
         assertThat(counts(1, line.replace("7", "12"))).isFalse();
-        assertThat(counts(1, "checksum mismatch in page 7")).isTrue();
+        assertThat(counts(1, "segmentation fault in page 7")).isTrue();
+    }
+
+    @Test
+    void the_message_of_a_panic_can_be_ignored() throws IOException {
+        declared = declared.ignore("rs:3:1: shutting down");
+
+        assertThat(counts(1, "thread 'main' panicked at a.rs:3:1:~shutting down")).isFalse();
+        assertThat(counts(1, "thread 'main' panicked at a.rs:3:1:~no leader")).isTrue();
     }
 }
