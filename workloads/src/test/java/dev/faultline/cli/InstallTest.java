@@ -39,10 +39,10 @@ class InstallTest {
 
         assertThat(shell(checkout, "./faultline install")).startsWith("0 ").contains("on your PATH");
         assertThat(checkout.steps())
-                .singleElement()
-                .asString()
-                .contains("-Dmaven.test.skip")
-                .endsWith(" install");
+                .allMatch(step -> step.contains("-Dmaven.test.skip"))
+                .satisfiesExactly(
+                        step -> assertThat(step).endsWith(" source:jar-no-fork install"),
+                        step -> assertThat(step).endsWith(" javadoc:jar install"));
         assertThat(shell(checkout, "rm -r .git faultline pom.xml workloads && ~/.local/bin/faultline list"))
                 .isEqualTo("0 java list");
         assertThat(checkout.javaArguments()).contains("-Dfaultline.commit=abc123 ", "/.local/share/faultline/lib/*");

@@ -2,6 +2,7 @@ package dev.faultline.hosts;
 
 import dev.faultline.harness.cluster.ssh.UserLogin;
 import dev.faultline.harness.hosts.HostService;
+import dev.faultline.harness.option.internal.LauncherName;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,9 +57,9 @@ public record HostChoice(
      */
     public SystemUnderTest system(SystemUnderTest system) {
         if (system.origin().isPresent()) {
-            throw new IllegalArgumentException(
-                    "--system: " + system.name()
-                            + " runs from container images, but hosts run installed services: choose a system from ./faultline list");
+            throw new IllegalArgumentException("--system: " + system.name()
+                    + " runs from container images, but hosts run installed services: choose a system from "
+                    + LauncherName.command("list"));
         }
         // A system that runs in Docker by default is a Linux service, even if it names no other provider. A host's own
         // service replaces whatever else the system needs to start.

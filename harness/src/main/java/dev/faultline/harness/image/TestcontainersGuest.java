@@ -39,13 +39,7 @@ final class TestcontainersGuest<C extends GenericContainer<?>> implements Guest 
         perNode.configure(container, node, cluster);
         TestcontainersInternals.configure(container);
         UnsupportedSettingCheck.require(container);
-        // Do not mask a password that is part of the image's name, such as postgres: it is in all paths and logs
-        // anyway.
-        container.getEnvMap().forEach((name, value) -> {
-            if (value != null && !image().contains(value)) {
-                Secrets.addSetting(name, value);
-            }
-        });
+        Secrets.addVariables(container.getEnvMap(), image());
         HostConfig host = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
         command.withHostConfig(host.withBinds(container.getBinds().toArray(Bind[]::new))
                         .withVolumesFrom(container.getVolumesFroms().toArray(VolumesFrom[]::new))

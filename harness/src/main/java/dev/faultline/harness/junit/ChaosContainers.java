@@ -28,6 +28,7 @@ import dev.faultline.harness.plugin.internal.Plugins;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.HasLeader;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -61,8 +62,6 @@ import org.testcontainers.utility.ResourceReaper;
  * given to {@link Chaos#expect}. The default faults are kill, pause, partition, slow, connection and lost replies.
  */
 public final class ChaosContainers {
-    private static final List<String> FAULTS =
-            List.of("kill", "pause", "partition", "slow", "connection", "connection:lost-reply-client");
     private static final int WATCHES_A_SECOND = 20;
     private static final Duration TO_READ = Duration.ofSeconds(60);
     private static final String UNCOMMITTED =
@@ -370,7 +369,7 @@ public final class ChaosContainers {
         if (settings.get(Setting.FAULTS).isEmpty()
                 && !settings.has(Setting.SCHEDULE)
                 && !CallTrap.areIn(settings.get(Setting.TRAP))) {
-            planned.set(Setting.FAULTS, FAULTS);
+            planned.set(Setting.FAULTS, ServesOneApplication.DEFAULT_FAULTS);
         }
         boolean wantsLeader = (!settings.isDefault(Setting.TARGETS)
                         && settings.get(Setting.TARGETS).contains("leader"))

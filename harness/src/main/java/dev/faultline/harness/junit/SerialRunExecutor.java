@@ -17,6 +17,8 @@ import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ApplicationExceptionLog;
+import dev.faultline.harness.system.internal.ApplicationOutput;
 import dev.faultline.harness.time.Shutdown;
 import java.nio.file.Path;
 import java.util.List;
@@ -146,18 +148,25 @@ final class SerialRunExecutor {
     /** Executes and checks the test, after any other run on real time in this JVM has finished, unless it is simulated. */
     static ChaosRun execute(Test test, Provider provider, Path results) throws InterruptedException {
         if (provider.offers(Capability.VIRTUAL_TIME)) {
-            return executeNow(test, provider, results);
+            return executeNow(test, provider, results, new Console(System.out, false));
         }
         synchronized (MACHINE) {
-            return executeNow(test, provider, results);
+            // The console keeps the original stream, so that its lines stay out of the application's log.
+            Console console = new Console(System.out, false);
+            ApplicationOutput.Capture capture = test.system() instanceof ApplicationExceptionLog.Source source
+                    ? source.applicationLog().output().capture()
+                    : () -> {};
+            try (capture) {
+                return executeNow(test, provider, results, console);
+            }
         }
     }
 
-    private static ChaosRun executeNow(Test test, Provider provider, Path results) throws InterruptedException {
+    private static ChaosRun executeNow(Test test, Provider provider, Path results, Console console)
+            throws InterruptedException {
         if (Shutdown.hasBegun()) {
             throw new TestAbortedException("interrupted: no more runs are started");
         }
-        Console console = new Console(System.out, false);
         console.line(Telling.headline(test, provider.name()));
         test.objectives().forEach(objective -> objective.warning().ifPresent(console::line));
         TestExecutor executor = TestExecutor.in(results, test, provider, console, false);

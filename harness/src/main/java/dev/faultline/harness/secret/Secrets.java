@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,6 +52,15 @@ public final class Secrets {
         if (FIELDS.add(name)) {
             SPELLINGS.add(SecretEncoding.ofAnyToken(name));
         }
+    }
+
+    /** The same for a container's variables. A password that is part of the image's name, such as postgres, is in all paths and logs anyway. */
+    public static void addVariables(Map<String, @Nullable String> variables, String image) {
+        variables.forEach((name, value) -> {
+            if (value != null && !image.contains(value)) {
+                addSetting(name, value);
+            }
+        });
     }
 
     /** The text without any known secret. */

@@ -108,7 +108,8 @@ class DiagnosisTest {
 
         assertThat(result.get("diagnosis").hasNonNull("suspect")).isFalse();
         assertThat(result.at("/diagnosis/clues/0/detail").asText())
-                .contains("singles out no fault", "before the first");
+                .contains("ended well before the first fault")
+                .doesNotContain("singles out");
     }
 
     @Test

@@ -58,6 +58,16 @@ class NamedTestsTest {
     }
 
     @Test
+    void a_test_whose_input_is_rejected_at_its_start_has_not_crashed() throws IOException {
+        String file = write("faultline.yaml", SIMULATED);
+
+        Terminal.Ended ended = Terminal.run("run", file, "sound", "--leave-running", "--results=" + folder);
+
+        assertThat(ended.code()).as("%s", ended).isEqualTo(ExitCode.BAD_ARGUMENTS);
+        assertThat(ended.out()).contains("  FAILED  NOT RUN  sound");
+    }
+
+    @Test
     void run_nightly_and_junit_share_the_tests_and_their_history() throws Throwable {
         String file = write("faultline.yaml", SIMULATED);
         String again = "run " + file + " too-slow --seed 1";

@@ -21,6 +21,7 @@ import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.option.Option;
+import dev.faultline.harness.option.internal.LauncherName;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.tls.ClientTls;
 import java.util.ArrayList;
@@ -97,11 +98,9 @@ record FaultlineSection(
     static FaultlineSection of(ComposeFile file, SecretFinder secrets) {
         Setting section = file.top()
                 .get(ComposeFile.SECTION)
-                .orElseThrow(
-                        () -> file.top()
-                                .wrong(
-                                        ComposeFile.SECTION
-                                                + " is missing: it says how clients reach the system (./faultline init adds it to the file)"));
+                .orElseThrow(() -> file.top()
+                        .wrong(ComposeFile.SECTION + " is missing: it says how clients reach the system ("
+                                + LauncherName.command("init") + " adds it to the file)"));
         DeclaredTest.rejectKeysIn(section, KEYS);
         section.allow(KEYS);
         StatedGuarantees.of(section); // Every command rejects a mistake there, although only hunt uses it.

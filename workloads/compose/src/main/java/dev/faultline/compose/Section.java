@@ -9,6 +9,7 @@ import dev.faultline.compose.yaml.YamlFile;
 import dev.faultline.compose.yaml.internal.ToDoComments;
 import dev.faultline.compose.yaml.internal.ToDoList;
 import dev.faultline.harness.internal.Resources;
+import dev.faultline.harness.option.internal.LauncherName;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -112,8 +113,8 @@ public final class Section {
             YamlFile.parse(before + all, name, text -> text).need(ComposeFile.SECTION);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    name + ": cannot append to this file; add the " + ComposeFile.SECTION
-                            + " section by hand (./faultline init --schema describes it)",
+                    name + ": cannot append to this file; add the " + ComposeFile.SECTION + " section by hand ("
+                            + LauncherName.command("init --schema") + " describes it)",
                     e);
         }
         WrittenText.append(path, name, all);

@@ -5,6 +5,7 @@ import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.compose.yaml.YamlFile;
 import dev.faultline.compose.yaml.internal.LocatedException;
+import dev.faultline.harness.option.internal.LauncherName;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,8 @@ final class YamlLoader {
         files.put(name, path);
         List<Setting> documents = YamlFile.documents(WrittenText.of(path, name), name, project, filling.apply(project));
         if (documents.isEmpty()) {
-            throw new LocatedException(name, 1, "is empty (./faultline init " + name + " writes an example)", null);
+            throw new LocatedException(
+                    name, 1, "is empty (" + LauncherName.command("init ") + name + " writes an example)", null);
         }
         return documents;
     }

@@ -55,6 +55,7 @@ public final class FaultTrace {
     private final Map<Fault, List<PictureOperation>> touched = new LinkedHashMap<>();
 
     private final boolean suspicious;
+    private final boolean hasOneKind;
 
     private FaultTrace(
             List<Fault> all,
@@ -64,6 +65,8 @@ public final class FaultTrace {
             ToLongFunction<PictureOperation> rightAt) {
         this.rightAt = rightAt;
         this.faults = all.stream().filter(Fault::proved).toList();
+        this.hasOneKind =
+                !faults.isEmpty() && all.stream().map(Fault::effect).distinct().count() == 1;
         this.firstFault = all.stream().mapToLong(Fault::from).min().orElse(Long.MAX_VALUE);
         this.affected = affected;
         this.peers = peers;
@@ -244,6 +247,12 @@ public final class FaultTrace {
                         ? "affected operation"
                         : PictureTextFormat.count(affected.size(), "affected operation"));
         long early = untouchedBeforeFaults();
+        if (!suspicious && hasOneKind) {
+            return early == 0
+                    ? "The violation appeared only after faults of one kind, which began with "
+                            + faults.get(0).label() + "."
+                    : "Of " + all + ", " + PictureTextFormat.count(early) + " ended well before the first fault.";
+        }
         if (!suspicious) {
             return "The timing of " + all + " singles out no fault"
                     + (early == 0 ? "." : "; " + PictureTextFormat.count(early) + " ended well before the first one.");

@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Shows lost or duplicated writes among the other writes of that time, beside what the later reads returned. */
 final class LostWritesPicture {
     /** Writes that are further apart belong to different bursts. A fault or an election within this time is near. */
     private static final long NEAR_NANOS = 2_000_000_000L;
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+");
 
     private final ViolationContext scene;
     private final LaneBuilder lanes;
@@ -82,7 +85,8 @@ final class LostWritesPicture {
 
     private Picture lost(Evidence.Lost lost) {
         String atLeast = lost.count() < writes.size() ? "at least " : "";
-        String outcome = atLeast.isEmpty() ? "lost" : "missing";
+        boolean unseen = scene.ofApplication() && noReadShows(lost);
+        String outcome = atLeast.isEmpty() && !unseen ? "lost" : "missing";
         boolean answered = !scene.tiered()
                 && burst.stream().allMatch(op -> op.isOk() && !op.node().isEmpty());
         String some = count(burst.size(), "write");
@@ -116,8 +120,22 @@ final class LostWritesPicture {
         String share = lost.total() == 1
                 ? "the only " + lost.known() + " write"
                 : count(lost.count()) + " of " + count(lost.total(), lost.known() + " write");
-        String headline = atLeast + share + were(lost.count()) + "lost";
-        return picture(atLeast + count(lost.count(), "write") + " lost", capital(headline));
+        String headline = atLeast + share + (unseen ? " never appeared" : were(lost.count()) + "lost");
+        return picture(atLeast + count(lost.count(), "write") + (unseen ? " missing" : " lost"), capital(headline));
+    }
+
+    /** Whether the lost writes are values of a list, and no read of that list has returned any of them. */
+    private boolean noReadShows(Evidence.Lost lost) {
+        Citation proof = lost.proof();
+        if (proof == null || lost.finalReads() == 0) {
+            return false;
+        }
+        String read = scene.get(proof.operation()).function();
+        Set<String> values = writes.stream().map(op -> op.value().get()).collect(Collectors.toSet());
+        return values.stream().allMatch(NUMBER.asMatchPredicate())
+                && scene.select(op -> op.isOk() && op.function().equals(read)).stream()
+                        .flatMap(op -> NUMBER.matcher(op.value().get()).results())
+                        .noneMatch(number -> values.contains(number.group()));
     }
 
     private Picture duplicated(Evidence.Duplicated duplicated) {

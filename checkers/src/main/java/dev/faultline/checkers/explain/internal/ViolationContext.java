@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  * @param operations in the order of invocation
  * @param timed whether times are nanoseconds; otherwise they are the ranks of events
  * @param tiered whether the nodes that answer clients pass their requests on, and so need not be the ones at fault
+ * @param ofApplication whether an application in the test's JVM answered, which may have accepted work without ever doing it
  */
 public record ViolationContext(
         List<PictureOperation> operations,
@@ -25,14 +26,15 @@ public record ViolationContext(
         List<Fault> faults,
         boolean timed,
         boolean tiered,
+        boolean ofApplication,
         FaultTrace trace) {
     /** A context in which no fault is suspected. */
     public ViolationContext(List<PictureOperation> operations, List<Node> nodes, List<Fault> faults, boolean timed) {
-        this(operations, nodes, faults, timed, false, FaultTrace.NONE);
+        this(operations, nodes, faults, timed, false, false, FaultTrace.NONE);
     }
 
     public ViolationContext with(FaultTrace other) {
-        return new ViolationContext(operations, nodes, faults, timed, tiered, other);
+        return new ViolationContext(operations, nodes, faults, timed, tiered, ofApplication, other);
     }
 
     /** A node or a service, by its display name. */

@@ -35,8 +35,32 @@ class FaultTraceTest {
             true);
 
     private static ViolationContext.Fault fault(String name, long at) {
+        return fault(name, at, "");
+    }
+
+    private static ViolationContext.Fault fault(String name, long at, String effect) {
         return new ViolationContext.Fault(
-                name, name, true, at * MS, (at + 3000) * MS, at * MS, (at + 3000) * MS, List.of("n2"), "", List.of());
+                name,
+                name,
+                true,
+                at * MS,
+                (at + 3000) * MS,
+                at * MS,
+                (at + 3000) * MS,
+                List.of("n2"),
+                effect,
+                List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"killed, 'only after faults of one kind, which began with F1'", "paused, singles out no fault"})
+    void timing_can_fail_to_single_out_a_fault_only_among_several_kinds(String second, String words) {
+        List<ViolationContext.Fault> faults = List.of(fault("F1", 5_050, "killed"), fault("F2", 32_050, second));
+        ViolationContext scene = new ViolationContext(SCENE.operations(), List.of(), faults, true);
+
+        assertThat(FaultTrace.of(scene, List.of(20_000L, 50_000L), op -> Long.MAX_VALUE)
+                        .sentence())
+                .contains(words);
     }
 
     private static List<String> suspects(LongPredicate lostAtMillis) {

@@ -266,12 +266,31 @@ class PictureSelectorTest {
                 .startsWith("Write 1: older, but still stored", "Write 2: did not reach every replica");
     }
 
+    @ParameterizedTest
+    @CsvSource({"-1, 2 of 4 acknowledged writes never appeared.", "1, 2 of 4 acknowledged writes were lost."})
+    void a_write_of_an_application_is_lost_only_if_a_read_has_shown_it(int shown, String headline) {
+        call(2, 0, "add", -1, -1);
+        call(1, 1000, "add", 0, 0);
+        call(1, 1002, "add", 1, 1);
+        call(2, 2000, "read", null, List.of(shown));
+        call(2, 3000, "add", 2, 2);
+        call(2, 9000, "read", null, List.of(-1, 2));
+        Witness witness = ((Invalid) new SetChecker().check(History.of(events))).witness();
+        ViolationContext application =
+                new ViolationContext(scene().operations(), nodes, faults, true, true, true, FaultTrace.NONE);
+
+        assertThat(PictureSelector.of(application, WitnessToEvidence.of(witness), "", List.of())
+                        .get(0)
+                        .headline())
+                .isEqualTo(headline);
+    }
+
     @Test
     void an_entry_that_passes_requests_on_is_not_named_as_the_actor() {
         loseWrites(2);
         Witness witness = ((Invalid) new SetChecker().check(History.of(events))).witness();
         ViolationContext tiered =
-                new ViolationContext(scene().operations(), nodes, faults, true, true, FaultTrace.NONE);
+                new ViolationContext(scene().operations(), nodes, faults, true, true, false, FaultTrace.NONE);
 
         assertThat(titles(PictureSelector.of(tiered, WitnessToEvidence.of(witness), "", List.of())
                         .get(0)))

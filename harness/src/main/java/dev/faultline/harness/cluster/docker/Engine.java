@@ -153,6 +153,7 @@ final class Engine {
      */
     static DockerClient connect(
             List<EngineAddress> candidates, Supplier<Optional<TransportConfig>> search, Duration timeout) {
+        ClientConfigFile.prepare();
         List<Supplier<Optional<TransportConfig>>> ways = new ArrayList<>();
         candidates.forEach(candidate -> ways.add(() -> transport(candidate)));
         ways.add(search);

@@ -19,6 +19,7 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.HasProcessSupervisor;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import dev.faultline.harness.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lends a test's containers to a run. Closing the cluster heals them and leaves them running. */
 public final class AttachedCluster implements Provider, Cluster, Resources, HasProcessSupervisor {
-    public static final String NAME = "testcontainers";
+    public static final String NAME = ServesOneApplication.PROVIDER;
     private static final String NO_LIMITS = "Docker cannot fully lift a limit again for the next test";
     private static final String NO_TIERS = "the application must run in a container for it";
 

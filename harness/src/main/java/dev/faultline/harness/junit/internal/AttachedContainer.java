@@ -19,6 +19,7 @@ import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
 import dev.faultline.harness.cluster.ssh.SshShell;
 import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.time.Clock;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -50,6 +51,8 @@ record AttachedContainer(GenericContainer<?> container, InspectContainerResponse
 
     static AttachedContainer to(GenericContainer<?> container, String node, String name, Images images) {
         InspectContainerResponse info = container.getCurrentContainerInfo();
+        Secrets.addVariables(
+                container.getEnvMap(), String.valueOf(info.getConfig().getImage()));
         if (!Boolean.TRUE.equals(info.getState().getRunning())) {
             throw new IllegalStateException("it has exited");
         }

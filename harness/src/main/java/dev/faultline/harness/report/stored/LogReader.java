@@ -1,6 +1,5 @@
 package dev.faultline.harness.report.stored;
 
-import dev.faultline.harness.store.internal.PanicMessages;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,6 +11,7 @@ import dev.faultline.harness.internal.LogLineClassifier.Level;
 import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.report.stored.LogLine.Mark;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.PanicMessages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

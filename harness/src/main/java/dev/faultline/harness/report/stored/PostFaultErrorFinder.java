@@ -9,6 +9,7 @@ import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.NodeServiceNames;
+import dev.faultline.harness.system.internal.ApplicationOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,6 +35,9 @@ public final class PostFaultErrorFinder {
     /** Many applications log their errors without a level. */
     private static final Pattern FAILURE =
             Pattern.compile("(?i)\\b(?:timed out|timeout(?![=:\"])|failed|refused|cannot|could not|ECONN\\w+)\\b");
+
+    private static final Pattern STOP =
+            Pattern.compile("(?i)\\b(?:shut(?:ting)? ?(?:\\w+ )?down|stopp(?:ing|ed)|giving up)\\b");
 
     /** Routine lines have such words too, so they must recur. */
     private static final int REPEATS_MIN = 10;
@@ -69,11 +73,25 @@ public final class PostFaultErrorFinder {
                 .max(Comparator.comparingLong(ErrorCount::count))
                 .map(seen -> String.format(
                         Locale.ROOT,
-                        "%s logged \"%s\" (%,d such %s in all logs)",
+                        "%s logged \"%s\" (%,d such %s in all logs)%s",
                         seen.source,
                         excerpt.apply(message(seen.line.strip())),
                         seen.count,
-                        seen.count == 1 ? "line" : "lines"));
+                        seen.count == 1 ? "line" : "lines",
+                        errors.stopOfApplication()
+                                .filter(stop -> stop != seen)
+                                .map(stop -> "; " + stop.source + " logged \""
+                                        + excerpt.apply(message(stop.line.strip())) + "\"")
+                                .orElse("")));
+    }
+
+    /** A worker that gives up says so only once, so its line is never the commonest. */
+    private Optional<ErrorCount> stopOfApplication() {
+        return later.values().stream()
+                .filter(seen -> seen.source.equals(ApplicationOutput.NAME)
+                        && LogLineClassifier.isError(seen.line)
+                        && STOP.matcher(seen.line).find())
+                .min(Comparator.comparingLong(ErrorCount::count));
     }
 
     /** Receives a log line, with its time on the history's clock. */

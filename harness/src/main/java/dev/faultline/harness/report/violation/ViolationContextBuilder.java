@@ -13,6 +13,7 @@ import dev.faultline.harness.report.stored.RoleSpan;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RoleChange;
 import dev.faultline.harness.store.internal.RefusedEvictions;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,8 +42,9 @@ final class ViolationContextBuilder {
     }
 
     ViolationContext whole() {
-        boolean tiered = run.names().hasTiersBehindEntry();
-        return new ViolationContext(operations(), nodes, faults, true, tiered, trace);
+        boolean ofApplication = run.test().provider().equals(ServesOneApplication.PROVIDER);
+        boolean tiered = ofApplication || run.names().hasTiersBehindEntry();
+        return new ViolationContext(operations(), nodes, faults, true, tiered, ofApplication, trace);
     }
 
     ViolationContext ofOneKey(List<Call> calls) {

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class EvidenceWaits {
     /** Null in a run of release 0.5 or 0.6, in which one success ends a wait. */
     private @Nullable EvidenceTable table;
 
+    private BooleanSupplier violated = () -> false;
     private long lastHeal;
     private boolean loadEnded;
     private boolean gaveUp;
@@ -81,6 +83,11 @@ public final class EvidenceWaits {
         this.active = active;
         this.records = records;
         this.postponeTraps = postponeTraps;
+    }
+
+    /** Ends the waits for a warm-up and for service between faults once the run has a certain violation. */
+    public void endAt(BooleanSupplier violation) {
+        violated = violation;
     }
 
     /** Lets this table end the waits, and reports the periods to it. */
@@ -181,6 +188,7 @@ public final class EvidenceWaits {
     private boolean isWarm(long now) {
         boolean cold = rules.warmUp()
                 && !loadEnded
+                && !violated.getAsBoolean()
                 && !load.steady().hasEnded()
                 && (!load.isWarm(clock.delay(now)) || (table != null && table.awaits(now, clock.delay(now))));
         if (decisions.decide("warm-up goes on", now, cold)) {
@@ -199,7 +207,8 @@ public final class EvidenceWaits {
     private boolean servesAgain(String next, long now) {
         long waited = clock.delay(now) - clock.waited();
         boolean down = table == null ? awaitsFirstSuccess(waited) : table.awaits(now, waited);
-        boolean waits = down && rules.postpones() && active.isEmpty() && !loadEnded && !gaveUp;
+        boolean waits =
+                down && rules.postpones() && active.isEmpty() && !loadEnded && !gaveUp && !violated.getAsBoolean();
         if (decisions.decide("next fault waits", now, waits)) {
             clock.stop(now);
             return false;

@@ -38,8 +38,7 @@ public final class PanicMessages {
     }
 
     private static boolean endsWithPlace(String line) {
-        return line.endsWith(":")
-                && PLACE.matcher(line).results().anyMatch(place -> place.end() == line.length());
+        return line.endsWith(":") && PLACE.matcher(line).results().anyMatch(place -> place.end() == line.length());
     }
 
     /** The line as it is in the log, without the message of a panic. */

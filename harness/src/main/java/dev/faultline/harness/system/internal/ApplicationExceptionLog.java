@@ -24,9 +24,16 @@ public final class ApplicationExceptionLog {
     private final List<TimestampedLogLine> lines = new ArrayList<>();
     private final Map<List<Object>, Instant> lastLogged = new HashMap<>();
 
+    private final ApplicationOutput output = new ApplicationOutput();
+
     /** A system whose client is an application. */
     public interface Source {
         ApplicationExceptionLog applicationLog();
+    }
+
+    /** What the application prints, which is a log of its own. */
+    public ApplicationOutput output() {
+        return output;
     }
 
     /** Logs an exception with its stack trace. An outage causes thousands, so equal traces are logged once in five seconds. */

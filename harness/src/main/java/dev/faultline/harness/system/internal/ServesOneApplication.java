@@ -1,5 +1,6 @@
 package dev.faultline.harness.system.internal;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -7,6 +8,13 @@ import java.util.Optional;
  * hit the application's connections by default, and the application need not serve while it lacks any group.
  */
 public interface ServesOneApplication {
+    /** The name of the provider of such systems. */
+    String PROVIDER = "testcontainers";
+
+    /** The faults of a test that names none. A short time limit leaves out the later ones. */
+    List<String> DEFAULT_FAULTS =
+            List.of("kill", "pause", "partition", "slow", "connection", "connection:lost-reply-client");
+
     /** The application, if the test has said how to create it. */
     default Optional<Restartable> application() {
         return Optional.empty();

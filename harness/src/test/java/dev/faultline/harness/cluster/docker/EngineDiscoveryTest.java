@@ -140,6 +140,19 @@ class EngineDiscoveryTest {
     }
 
     @Test
+    void an_empty_file_of_settings_is_accepted_and_a_broken_one_is_named() throws IOException, InterruptedException {
+        dockerCommand("default", engine.address().toString());
+        Path file =
+                Files.createFile(Files.createDirectory(home.resolve(".docker")).resolve("config.json"));
+        assertThat(connect(Map.of())).contains("connected: ");
+
+        Files.writeString(file, "{\"auths\": hunter2");
+        assertThat(connect(Map.of()))
+                .contains(file + " cannot be used, because the file is not valid JSON")
+                .doesNotContain("hunter2", "no Docker engine");
+    }
+
+    @Test
     void a_chosen_host_that_is_down_is_not_replaced() throws IOException, InterruptedException {
         property("tc.host");
         String absent = "unix://" + home + "/absent.sock";

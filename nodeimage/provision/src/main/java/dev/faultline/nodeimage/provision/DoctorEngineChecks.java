@@ -37,7 +37,7 @@ final class DoctorEngineChecks {
         return EngineIdentity.of(machine)
                 .map(engine -> Finding.ok("engine", engine.described()))
                 .or(() -> PodmanDockerShim.of(machine).flatMap(PodmanDockerShim::lack))
-                .orElseGet(() -> Finding.missing("engine", version.lastLine(), "run ./faultline provision"));
+                .orElseGet(() -> Finding.missing("engine", version.lastLine(), "run " + Finding.provisionCommand()));
     }
 
     List<Finding> contents() {
@@ -66,7 +66,7 @@ final class DoctorEngineChecks {
 
     private static Finding image(String name, Optional<String> image) {
         return image.map(found -> Finding.ok(name, found))
-                .orElseGet(() -> Finding.warning(name, "not built yet", "run ./faultline provision"));
+                .orElseGet(() -> Finding.warning(name, "not built yet", "run " + Finding.provisionCommand()));
     }
 
     private Finding leftovers() {

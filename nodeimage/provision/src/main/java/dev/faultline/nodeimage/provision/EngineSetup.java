@@ -84,7 +84,7 @@ record EngineSetup(Machine machine, OsReleaseAndApt debian) {
 
     private String wayForUsers() {
         if (installed()) {
-            return machine.exists(SYSTEMD) ? "sudo systemctl start docker" : "sudo ./faultline provision";
+            return machine.exists(SYSTEMD) ? "sudo systemctl start docker" : "sudo " + Finding.provisionCommand();
         }
         return "sudo apt-get install docker.io";
     }

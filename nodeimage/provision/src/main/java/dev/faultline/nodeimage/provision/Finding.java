@@ -37,4 +37,10 @@ public record Finding(String name, State state, String seen, String advice) {
     static Finding missing(String name, String seen, String advice) {
         return new Finding(name, State.MISSING, seen, advice);
     }
+
+    /** The command {@code provision} for advice, with the launcher by which the user starts Faultline. */
+    static String provisionCommand() {
+        String program = System.getProperty("faultline.program", "./faultline");
+        return (program.matches("[\\w./-]+") ? program : "'" + program.replace("'", "'\\''") + "'") + " provision";
+    }
 }

@@ -108,6 +108,6 @@ enum KernelCapability {
     }
 
     Finding untried() {
-        return Finding.warning(finding, "not checked", "needs the node image: run ./faultline provision");
+        return Finding.warning(finding, "not checked", "needs the node image: run " + Finding.provisionCommand());
     }
 }

@@ -104,7 +104,7 @@ public final class LocalKubernetes {
             int size = wanted.orElse(found.isEmpty() ? 1 : found.get(0).clusterSize());
             if (usable && size != found.size()) {
                 throw new IllegalArgumentException("--nodes: must be " + found.size() + ", as in the running cluster;"
-                        + " to change it, first run: faultline provision --kubernetes --remove");
+                        + " to change it, first run: " + Finding.provisionCommand() + " --kubernetes --remove");
             }
             StepRunner steps = new StepRunner(machine, progress);
             return steps.provide("kubernetes", () -> usable ? Optional.of(resume(found)) : Optional.empty(), work -> {
@@ -156,7 +156,7 @@ public final class LocalKubernetes {
             List<Node> nodes = nodes();
             if (nodes.isEmpty()) {
                 throw new ProvisioningException(
-                        "the cluster " + name + " does not exist: run faultline provision --kubernetes");
+                        "the cluster " + name + " does not exist: run " + Finding.provisionCommand() + " --kubernetes");
             }
             Supplier<Optional<String>> loaded = () -> Optional.of(detail)
                     .filter(all -> nodes.stream()

@@ -61,7 +61,7 @@ public final class CheckRunner implements RunParticipant {
     private final Progress progress;
     private final BooleanSupplier stopped;
     private final List<NamedCheck> checks;
-    private final Consumer<String> onViolation;
+    private final Consumer<CheckResultRecord> onViolation;
 
     /** The checks whose result no further evaluation can change. */
     private final Set<String> decided = ConcurrentHashMap.newKeySet();
@@ -79,9 +79,13 @@ public final class CheckRunner implements RunParticipant {
     private @Nullable Field field;
     private volatile @Nullable Long origin;
 
-    /** @param onViolation gets the name of an {@code always} check that is false during the load */
+    /** @param onViolation gets the result of an {@code always} check that is false during the load */
     public CheckRunner(
-            Test test, RunFolder folder, Progress progress, BooleanSupplier stopped, Consumer<String> onViolation) {
+            Test test,
+            RunFolder folder,
+            Progress progress,
+            BooleanSupplier stopped,
+            Consumer<CheckResultRecord> onViolation) {
         this.test = test;
         this.folder = folder;
         this.progress = progress;
@@ -370,7 +374,7 @@ public final class CheckRunner implements RunParticipant {
     void store(CheckResultRecord record) {
         CheckResultRecord.append(folder, List.of(record));
         if (record.when() == When.ALWAYS && record.outcome() == Outcome.FALSE && loadOver.getCount() > 0) {
-            onViolation.accept(record.name());
+            onViolation.accept(record);
         }
     }
 

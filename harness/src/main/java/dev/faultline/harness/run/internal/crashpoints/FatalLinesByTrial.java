@@ -1,14 +1,14 @@
 package dev.faultline.harness.run.internal.crashpoints;
 
-import dev.faultline.harness.store.internal.PanicMessages;
-import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trigger.OnDemandFaults;
 import dev.faultline.harness.internal.LogLineClassifier;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.verdict.analysis.FatalLogCheck;
 import dev.faultline.harness.store.internal.DiskErrorReactions;
+import dev.faultline.harness.store.internal.PanicMessages;
 import dev.faultline.harness.store.internal.Symptoms;
 import dev.faultline.harness.system.NodeLogs;
 import java.util.List;

@@ -62,6 +62,7 @@ final class AdaptiveLoadDuration {
     private final Test test;
     private final FaultProcess faults;
     private final Progress progress;
+    private final Set<String> falseChecks;
     private final Generator operations;
     private final TimingDecisionLog decisions;
     private final boolean replayable;
@@ -84,6 +85,7 @@ final class AdaptiveLoadDuration {
         this.test = run.test;
         this.faults = faults;
         this.progress = run.progress;
+        this.falseChecks = run.falseChecks;
         LongPredicate ofParticipants = run.needsLoad;
         this.needsLoad = now -> {
             boolean needed = ofParticipants.test(now);
@@ -124,6 +126,9 @@ final class AdaptiveLoadDuration {
         waits = watch == null ? null : faults.waitFor(watch, rules.waits(), decisions);
         if (waits != null && table != null) {
             waits.follow(table);
+        }
+        if (waits != null && !replayable) {
+            waits.endAt(() -> run.historyIsInvalid || !falseChecks.isEmpty());
         }
         // A simulation loses no time by going on, and after a trap in the first start the failure is the finding.
         neverServed = measures && !replayable && rules.toleratedErrors() < 1 && run.firstStartFaults.isEmpty()
@@ -262,7 +267,8 @@ final class AdaptiveLoadDuration {
             watch.steady().end(context.now());
         }
         ClosingLoad load = closing;
-        List<String> awaited = load == null ? List.of() : load.awaited(context.onClients());
+        // No service can make up for a false check, and a load whose assertions keep failing is never served.
+        List<String> awaited = load == null || !falseChecks.isEmpty() ? List.of() : load.awaited(context.onClients());
         if (load == null || !decisions.decide("closing load is needed", context.now(), !awaited.isEmpty())) {
             return recover.next(context);
         }

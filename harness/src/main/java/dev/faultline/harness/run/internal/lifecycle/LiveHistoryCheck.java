@@ -1,27 +1,34 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
+import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
-import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Recorder;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.execution.Execution;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.live.CheckScheduler;
 import dev.faultline.harness.run.live.OnlineChecker;
+import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import dev.faultline.harness.time.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the history while it is recorded, and stops the run at a violation. If that is not wanted, it only passes events on. */
+/**
+ * Checks the history while it is recorded. A violation is printed at once, and either stops the run or ends its waits for a steady state.
+ * With {@code --stop-on-violation=no}, which a mute implies, it only passes events on.
+ */
 final class LiveHistoryCheck implements Recorder, AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** By default a violation ends a run on real time that is planned to take at least this long. */
     private static final Duration LONG = Duration.ofMinutes(10);
+
+    /** A faster load needs the processor time, so it is checked only if a violation is to stop it. */
+    private static final double WATCHED_RATE_MAX = 1000;
 
     private final Recorder recorder;
     private final @Nullable OnlineChecker checker;
@@ -33,36 +40,57 @@ final class LiveHistoryCheck implements Recorder, AutoCloseable {
         this.rounds = rounds;
     }
 
-    /** @param recorder gets every event too */
-    static LiveHistoryCheck of(RunContext run, Recorder recorder, Execution execution, Scheduler scheduler) {
+    /**
+     * @param recorder gets every event too
+     * @param driven whether a driver decides on the load, as in a capacity drill
+     */
+    static LiveHistoryCheck of(
+            RunContext run, Recorder recorder, Execution execution, Scheduler scheduler, boolean driven) {
         Test test = run.test;
-        Progress progress = run.progress;
         long limit = test.shape().timeLimit().toNanos();
         boolean wanted = isWanted(test, execution.isRealTime());
+        boolean watched = isWatched(test)
+                && execution.isRealTime()
+                && !driven
+                && test.shape().rate() <= WATCHED_RATE_MAX;
         Optional<OnlineChecker> checker =
-                wanted ? OnlineChecker.of(test.workload().checker(test.options()), limit) : Optional.empty();
+                wanted || watched ? OnlineChecker.of(test.workload().checker(test.options()), limit) : Optional.empty();
         if (checker.isEmpty()) {
             if (wanted) {
-                OnlineChecker.whyNot(test.workload(), test.options()).ifPresent(progress::note);
+                OnlineChecker.whyNot(test.workload(), test.options()).ifPresent(run.progress::note);
             }
             return new LiveHistoryCheck(recorder, null, CheckScheduler.NONE);
         }
-        poll(checker.get(), scheduler, now -> now - run.delay.applyAsLong(now) >= limit, progress, () -> {
-            OnlineChecker.Found found = checker.get().found().orElseThrow();
-            progress.step("violation", found.violation(), found.nanos() / 1_000_000);
-            progress.note("stopping the run (--stop-on-violation)");
-            run.stop();
-        });
+        poll(run, checker.get(), scheduler, wanted);
         return new LiveHistoryCheck(
                 recorder, checker.get(), execution.rounds(checker.get(), scheduler, run.folder.live()));
     }
 
-    /** Stops the run, if that is wanted, because this check of the user's is false. */
-    static void stopAtCheck(RunContext run, String name) {
-        if (isWanted(run.test, true) && !run.isStopped()) {
-            run.stop();
-            run.progress.note("the check \"" + name + "\" is false; stopping the run (--stop-on-violation)");
+    /** Reacts to an {@code always} check of the user's that is false. */
+    static void onFalseCheck(RunContext run, CheckResultRecord check) {
+        boolean wanted = isWanted(run.test, true);
+        if (!(wanted || isWatched(run.test)) || run.isStopped() || !run.falseChecks.add(check.name())) {
+            return;
         }
+        String violation = "the check \"" + check.name() + "\" is false";
+        if (wanted || needsNoFault(run)) {
+            run.stop();
+            run.progress.note(violation + "; stopping the run (--stop-on-violation)");
+        } else {
+            run.progress.note(violation + (check.output().isBlank() ? "" : ": " + Excerpts.line(check.output())));
+        }
+    }
+
+    /** A search reports its own violations. */
+    private static boolean isWatched(Test test) {
+        return test.stopOnViolation() == null
+                && !test.settings().get(Setting.RAPID)
+                && !test.plan().wantsAll();
+    }
+
+    /** A test of an application is part of a build, which should not wait for faults that can add nothing. */
+    private static boolean needsNoFault(RunContext run) {
+        return run.test.system() instanceof ServesOneApplication && !run.faultsBegan.getAsBoolean();
     }
 
     /** On virtual time the user must ask for it, because such a run is short and a stored one must replay as it was. */
@@ -81,19 +109,24 @@ final class LiveHistoryCheck implements Recorder, AutoCloseable {
     /**
      * Polls for a violation until the load ends. The rest of the run is short and adds evidence, so it is not stopped.
      */
-    private static void poll(
-            OnlineChecker checker, Scheduler scheduler, LongPredicate loadIsOver, Progress progress, Runnable end) {
+    private static void poll(RunContext run, OnlineChecker checker, Scheduler scheduler, boolean stops) {
         long now = scheduler.nanos();
-        if (loadIsOver.test(now)) {
+        if (now - run.delay.applyAsLong(now) >= run.test.shape().timeLimit().toNanos()) {
             return;
         }
-        if (checker.found().isPresent()) {
-            checker.ended(now);
-            end.run();
-        } else if (checker.hasGivenUp()) {
-            progress.note("--stop-on-violation can no longer act: the rest of the run is checked when it ends");
-        } else {
-            scheduler.at(now + POLL.toNanos(), () -> poll(checker, scheduler, loadIsOver, progress, end));
+        Optional<OnlineChecker.Found> found = checker.found();
+        if (found.isPresent()) {
+            run.historyIsInvalid = true;
+            run.progress.step("violation", found.get().violation(), found.get().nanos() / 1_000_000);
+            if (stops || needsNoFault(run)) {
+                checker.ended(now);
+                run.progress.note("stopping the run (--stop-on-violation)");
+                run.stop();
+            }
+        } else if (!checker.hasGivenUp()) {
+            scheduler.at(now + POLL.toNanos(), () -> poll(run, checker, scheduler, stops));
+        } else if (stops) {
+            run.progress.note("--stop-on-violation can no longer act: the rest of the run is checked when it ends");
         }
     }
 

@@ -32,6 +32,7 @@ import dev.faultline.harness.run.internal.resolve.FaultTimingOptions;
 import dev.faultline.harness.run.internal.routing.ClientRouter;
 import dev.faultline.harness.run.internal.routing.RouterHealthPoller;
 import dev.faultline.harness.run.internal.routing.RoutingMode;
+import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.JsonLines;
@@ -101,10 +102,7 @@ public final class LoadStage {
         Scheduler scheduler = execution.scheduler();
         test.launch().write(run.folder);
         Json.write(run.folder.test(), records.startedAt(field.clock().wall(), scheduler.origin()));
-        test.system().origin().ifPresent(this::store);
-        if (test.workload() instanceof ScriptedWorkload<?> scripted) {
-            scripted.keep(run.folder.asked(), test.plan());
-        }
+        storeInputs();
         FaultPacing pacing = FaultTimingOptions.pace(
                 test.settings(), test.system(), test.shape().nodes());
         FaultProcess faults = new FaultProcess(
@@ -120,7 +118,7 @@ public final class LoadStage {
                 closing;
                 HistoryRecorder recorder = new HistoryRecorder(
                         run.history, recordedNodes(router), execution.isRealTime(), run.levels::told);
-                LiveHistoryCheck live = LiveHistoryCheck.of(run, recorder, execution, scheduler);
+                LiveHistoryCheck live = LiveHistoryCheck.of(run, recorder, execution, scheduler, driver != null);
                 Observing observation = driver == null
                         ? execution.observe(cluster, test.system(), run.folder, scheduler)
                         : Observing.NOTHING;
@@ -170,8 +168,8 @@ public final class LoadStage {
 
     private void connect(FaultProcess faults, long origin) {
         faults.prolongWhile(since -> participants.stream().anyMatch(each -> each.prolongsFault(origin + since)));
-        participants.forEach(
-                each -> each.faultsPlanned(() -> faults.times().firstBegan().isPresent()));
+        run.faultsBegan = () -> faults.times().firstBegan().isPresent();
+        participants.forEach(each -> each.faultsPlanned(run.faultsBegan));
         run.delay = faults.planClock()::delay;
         run.earlyIncidents.forEach(faults::addIncident);
         faults.awaitRequests(overdue::isEmpty);
@@ -218,6 +216,18 @@ public final class LoadStage {
             all = participant.reportedTo(all);
         }
         return all;
+    }
+
+    private void storeInputs() {
+        test.system().origin().ifPresent(this::store);
+        if (test.workload() instanceof ScriptedWorkload<?> scripted) {
+            scripted.keep(run.folder.asked(), test.plan());
+        }
+        List<String> leftOut = test.settings().get(Setting.FAULTS_LEFT_OUT);
+        if (!leftOut.isEmpty()) {
+            SkippedChecks.add(
+                    run.folder, "the default faults " + String.join(", ", leftOut) + " (the time limit is too short)");
+        }
     }
 
     private void store(Origin origin) {

@@ -10,6 +10,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.ApplicationExceptionLog;
+import dev.faultline.harness.system.internal.ApplicationOutput;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,8 +56,9 @@ final class LogCollection {
         if (system instanceof ApplicationExceptionLog.Source source) {
             try {
                 source.applicationLog().moveTo(folder.serviceLog("application"));
+                source.applicationLog().output().moveTo(folder.serviceLog(ApplicationOutput.NAME));
             } catch (IOException e) {
-                LOG.warn("the application's exceptions could not be stored", e);
+                LOG.warn("the application's logs could not be stored", e);
             }
         }
         if (cluster instanceof Guests guests) {

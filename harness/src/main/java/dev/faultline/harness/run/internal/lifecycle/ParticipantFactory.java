@@ -63,7 +63,9 @@ public final class ParticipantFactory {
         }
         // The held messages of a call-point search show that the application used its containers.
         boolean searchesCalls = CallTrap.areIn(test.settings().get(Setting.TRAP));
-        if (test.system() instanceof ServesOneApplication && !searchesCalls) {
+        if (test.system() instanceof ServesOneApplication
+                && run.provider.offers(Capability.LOCAL_CONTAINERS)
+                && !searchesCalls) {
             all.add(new PacketCounter(run.folder, run::isStopped, test.workload() instanceof OnlyWatches));
         }
         all.add(new TierHealthChecks(test));
@@ -71,7 +73,7 @@ public final class ParticipantFactory {
             all.add(new PrometheusMonitor(test, run.provider, run.folder, run.progress, run::isStopped));
         }
         CheckRunner checks = new CheckRunner(
-                test, run.folder, run.progress, run::isStopped, name -> LiveHistoryCheck.stopAtCheck(run, name));
+                test, run.folder, run.progress, run::isStopped, check -> LiveHistoryCheck.onFalseCheck(run, check));
         all.addAll(checks.participants(leaveRunning));
         if (test.settings().has(Setting.CRASH_IMAGES)) {
             CrashImageDrill images =

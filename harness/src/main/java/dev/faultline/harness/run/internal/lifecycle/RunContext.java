@@ -22,7 +22,10 @@ import dev.faultline.harness.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +78,15 @@ public final class RunContext {
 
     private @Nullable FileCallCollector fileCalls;
     private volatile boolean stopped;
+
+    /** Whether the first fault has begun. */
+    volatile BooleanSupplier faultsBegan = () -> false;
+
+    /** The {@code always} checks that were reported as false during the load. */
+    final Set<String> falseChecks = ConcurrentHashMap.newKeySet();
+
+    /** Whether the live check has reported a violation in the history. */
+    volatile boolean historyIsInvalid;
 
     public RunContext(Test test, Provider provider, RunFolder folder, Progress progress, Clock clock) {
         this.test = test;

@@ -19,6 +19,7 @@ import dev.faultline.harness.run.internal.settings.InitialNodeNames;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.ServesOneApplication;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +75,23 @@ public final class FaultPlanner {
         FaultPlan plan = new ScheduleFileLoader(settings.get(Setting.SCHEDULE), selection).plan();
         return new Chosen(
                 plan, plan.faults().stream().map(PlanEntry::kind).distinct().toList());
+    }
+
+    /** The default faults that do not fit into the time limit. The first always stays, so that a limit without room for any is rejected. */
+    List<String> defaultsWithoutTime() {
+        List<String> words = settings.get(Setting.FAULTS);
+        if (!(system instanceof ServesOneApplication)
+                || !words.equals(ServesOneApplication.DEFAULT_FAULTS)
+                || ProvokedTrap.areIn(settings.get(Setting.TRAP))) {
+            return List.of();
+        }
+        List<Share> shares = selection.shares(aims(settings.get(Setting.TARGETS)), new RequestedFaultVariants());
+        Duration timeLimit = settings.get(Setting.TIME_LIMIT);
+        int fitting = shares.size();
+        while (fitting > 1 && timeForEach(shares.subList(0, fitting)).compareTo(timeLimit) > 0) {
+            fitting--;
+        }
+        return words.subList(fitting, words.size());
     }
 
     private Chosen mixed(Duration timeLimit, Seed seed) {

@@ -27,7 +27,10 @@ import dev.faultline.harness.system.Monitoring;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Seed;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 
@@ -91,6 +94,10 @@ public record SettingsResolver(
             throw new IllegalArgumentException("--capture: needs provider docker, not " + provider.name());
         }
         FaultPlanner planner = new FaultPlanner(settings, system, nodes(), provider);
+        List<String> leftOut = planner.defaultsWithoutTime();
+        if (!leftOut.isEmpty()) {
+            return withoutFaults(leftOut).resolve(seed, arguments, launchOf);
+        }
         Chosen faults = eachFaultOnce ? planner.eachOnce(seed.fork("faults")) : planner.plan(seed.fork("faults"));
         Duration time =
                 eachFaultOnce ? faults.plan().timeNeeded(FaultPlanner.RECOVERY_TIME) : settings.get(Setting.TIME_LIMIT);
@@ -128,6 +135,17 @@ public record SettingsResolver(
                 words,
                 objectives,
                 settings.withMonitoring(monitoring));
+    }
+
+    private SettingsResolver withoutFaults(List<String> leftOut) {
+        List<String> faults = new ArrayList<>(settings.get(Setting.FAULTS));
+        faults.removeAll(leftOut);
+        Map<String, Integer> limits = new LinkedHashMap<>(settings.get(Setting.FAULT_LIMITS));
+        leftOut.forEach(limits::remove);
+        TestSettings fewer = settings.with(Setting.FAULTS, faults)
+                .with(Setting.FAULT_LIMITS, limits.isEmpty() ? null : limits)
+                .with(Setting.FAULTS_LEFT_OUT, leftOut);
+        return new SettingsResolver(system, workload, fewer, provider, eachFaultOnce);
     }
 
     private void checkSingleValues() {

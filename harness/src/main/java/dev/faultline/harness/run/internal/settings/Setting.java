@@ -98,6 +98,10 @@ public final class Setting<T> {
     /** How many rows a list that may be capped must get, even after the time limit. */
     public static final Setting<Integer> LIST_ROWS = new Setting<>("listRows", "0", whole());
 
+    /** The default faults for which the time limit has no room. */
+    public static final Setting<List<String>> FAULTS_LEFT_OUT =
+            new Setting<>("faultsLeftOut", null, SettingSyntax.objects());
+
     /** The settings that decide which random faults are drawn. A schedule excludes them. */
     public static final List<Setting<?>> OF_RANDOM_FAULTS = List.of(
             FAULTS, FAULT_LIMITS, TARGETS, FAULT_INTERVAL, FAULT_HOLD, OVERLAP, TRAP, FIRST_FAULT, FINAL_RESTART);

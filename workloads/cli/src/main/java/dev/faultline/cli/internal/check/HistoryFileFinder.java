@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.check;
 
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
@@ -85,7 +86,7 @@ public final class HistoryFileFinder {
         for (Path folder : given) {
             if (isRun(folder)) {
                 throw new IllegalArgumentException("FILE: " + folder + " is the directory of a run; "
-                        + Words.inShell(List.of("./faultline", "analyze", folder.toString()))
+                        + Words.inShell(List.of(PathFormat.program(), "analyze", folder.toString()))
                         + " checks it with its workload's checkers, or add --model NAME to check only its history.edn");
             }
         }

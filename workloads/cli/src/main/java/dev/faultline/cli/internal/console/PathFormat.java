@@ -1,13 +1,11 @@
 package dev.faultline.cli.internal.console;
 
-import dev.faultline.harness.option.Words;
+import dev.faultline.harness.option.internal.LauncherName;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** Formats paths for messages and printed commands. */
 public final class PathFormat {
-    private static final String FROM_TOP = "./faultline";
-
     private PathFormat() {}
 
     /** The path relative to the working directory if it is inside it, and otherwise absolute. */
@@ -19,12 +17,12 @@ public final class PathFormat {
 
     /** The command that starts Faultline from the user's working directory. */
     public static String program() {
-        return System.getProperty("faultline.program", FROM_TOP);
+        return LauncherName.program();
     }
 
     /** A command line for a message, such as {@code ./faultline run}. */
     public static String command(String arguments) {
-        return Words.inShell(program()) + " " + arguments;
+        return LauncherName.command(arguments);
     }
 
     /**
@@ -34,7 +32,9 @@ public final class PathFormat {
     public static String fromTop(Path file) {
         Path top = followed(Path.of(System.getProperty("faultline.home", ".")));
         Path absolute = followed(file);
-        return (absolute.startsWith(top) && program().equals(FROM_TOP) ? top.relativize(absolute) : absolute)
+        return (absolute.startsWith(top) && program().equals(LauncherName.IN_CHECKOUT)
+                        ? top.relativize(absolute)
+                        : absolute)
                 .toString();
     }
 

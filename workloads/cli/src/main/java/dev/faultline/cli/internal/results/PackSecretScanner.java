@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.results;
 
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.harness.report.chart.ViewerData;
 import dev.faultline.harness.secret.Secret;
@@ -58,7 +59,9 @@ final class PackSecretScanner {
                     if (!allowed.test(name)) {
                         throw new IllegalArgumentException("RUN: " + name
                                 + " contains a secret, so nothing was packed; remove the secret"
-                                + (name.equals(REPORT) ? " from the run's other files and run faultline report" : "")
+                                + (name.equals(REPORT)
+                                        ? " from the run's other files and run " + PathFormat.command("report")
+                                        : "")
                                 + ", or pass --allow-secrets");
                     }
                     warnings.add(name + " contains a secret");

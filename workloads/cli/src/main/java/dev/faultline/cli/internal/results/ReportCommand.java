@@ -155,8 +155,9 @@ public final class ReportCommand implements Callable<Integer> {
                 throw new IllegalArgumentException("RUN: " + folder.path() + " contains no run: test.json is missing");
             }
             if (!Files.isRegularFile(folder.verdict())) {
-                throw new IllegalArgumentException("RUN: " + folder.path() + " has no verdict: ./faultline analyze "
-                        + Words.inShell(PathFormat.fromTop(folder.path())) + " checks it and writes its report");
+                throw new IllegalArgumentException("RUN: " + folder.path() + " has no verdict: "
+                        + PathFormat.command("analyze ") + Words.inShell(PathFormat.fromTop(folder.path()))
+                        + " checks it and writes its report");
             }
             return folder;
         } catch (IOException e) {

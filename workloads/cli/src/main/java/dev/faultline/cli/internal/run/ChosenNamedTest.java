@@ -127,9 +127,9 @@ record ChosenNamedTest(Path file, DeclaredTest declared) {
             return (UserDefinedSystems.isFile(system) ? allIn(Path.of(system)) : nearest())
                     .stream()
                             .findFirst()
-                            .map(test ->
-                                    "This run ignores the tests in " + test.file() + ". To run them: faultline run "
-                                            + Words.inShell(test.file().toString()));
+                            .map(test -> "This run ignores the tests in " + test.file() + ". To run them: "
+                                    + PathFormat.command("run ")
+                                    + Words.inShell(test.file().toString()));
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty(); // A mistake in tests that do not run must not stop this one.
         }

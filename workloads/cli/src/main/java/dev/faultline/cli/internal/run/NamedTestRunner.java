@@ -79,8 +79,9 @@ public final class NamedTestRunner {
         try {
             return run.execute(run.options.seed());
         } catch (RuntimeException e) {
+            String verdict = e instanceof IllegalArgumentException ? "" : "crashed";
             report.accept(
-                    TestCase.of(name, Status.ERROR, "crashed", ErrorReport.firstLine(String.valueOf(e.getMessage()))));
+                    TestCase.of(name, Status.ERROR, verdict, ErrorReport.firstLine(String.valueOf(e.getMessage()))));
             return ErrorReport.print(e);
         }
     }
@@ -104,9 +105,9 @@ public final class NamedTestRunner {
     private static void printTable(List<TestCase> tests, Console console) {
         for (TestCase test : tests) {
             boolean passed = test.status() == Status.PASSED;
-            console.line(String.format(
-                    "  %-6s  %-7s  %s",
-                    passed ? "ok" : "FAILED", test.verdict().toUpperCase(Locale.ROOT), test.name()));
+            String verdict =
+                    test.verdict().isEmpty() ? "NOT RUN" : test.verdict().toUpperCase(Locale.ROOT);
+            console.line(String.format("  %-6s  %-7s  %s", passed ? "ok" : "FAILED", verdict, test.name()));
             if (!passed) {
                 test.mismatches().forEach(line -> console.line("          " + line));
             }

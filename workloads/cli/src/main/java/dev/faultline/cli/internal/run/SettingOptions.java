@@ -197,7 +197,7 @@ final class SettingOptions {
                                 Setting.STOP_ON_VIOLATION,
                                 "yes|no",
                                 "Checks the history during the run and stops within seconds of a violation. Default:"
-                                        + " yes if --time-limit is 10 minutes or more, except in simulation.")
+                                        + " yes if --time-limit is 10 minutes or more, except in simulation. Shorter runs print it at once.")
                         .arity("0..1")
                         .fallbackValue("yes"));
     }

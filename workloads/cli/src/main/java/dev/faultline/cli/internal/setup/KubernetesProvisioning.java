@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.setup;
 
+import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.docker.internal.ProvisioningProgress;
 import dev.faultline.harness.run.Console;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
@@ -82,8 +83,8 @@ final class KubernetesProvisioning {
         } else if (stop) {
             console.line(
                     local.stop()
-                            ? "Stopped the cluster " + local.context()
-                                    + ". Start it again with: faultline provision --kubernetes"
+                            ? "Stopped the cluster " + local.context() + ". Start it again with: "
+                                    + PathFormat.command("provision --kubernetes")
                             : "There is no local cluster.");
         } else if (cluster) {
             local.start(nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes), progress);

@@ -2,6 +2,7 @@ package dev.faultline.compose.internal.init;
 
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
+import dev.faultline.harness.option.internal.LauncherName;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,8 +73,8 @@ public final class UnresolvedProbePath {
             return path == null ? text : WRITTEN.matcher(text).replaceFirst(path);
         }
         if (path == null) {
-            throw client.wrong(
-                    "replace {path} with a path that answers a GET, or let ./faultline init --observe find one");
+            throw client.wrong("replace {path} with a path that answers a GET, or let "
+                    + LauncherName.command("init --observe") + " find one");
         }
         return USE.matcher(text).replaceAll(path);
     }

@@ -1,6 +1,7 @@
 package dev.faultline.compose.internal.requests;
 
 import dev.faultline.clients.internal.http.TrialExchange;
+import dev.faultline.harness.option.internal.LauncherName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,9 +84,8 @@ final class ShellScript {
 
     /** The one place that says what to do about anything that this class cannot read. */
     static IllegalArgumentException needsShell(String what) {
-        return new IllegalArgumentException(
-                what
-                        + " needs a shell, which init does not run; remove it, or run faultline record compose.yaml -- COMMAND, and give init that HAR file");
+        return new IllegalArgumentException(what + " needs a shell, which init does not run; remove it, or run "
+                + LauncherName.command("record compose.yaml -- COMMAND") + ", and give init that HAR file");
     }
 
     /** @throws IllegalArgumentException with one line that names the place */

@@ -1,5 +1,6 @@
 package dev.faultline.kubernetes.internal.pods;
 
+import dev.faultline.harness.option.internal.LauncherName;
 import dev.faultline.nodeimage.provision.LocalKubernetes;
 import dev.faultline.nodeimage.provision.Provisioner;
 import io.fabric8.kubernetes.client.Config;
@@ -34,6 +35,6 @@ public final class LocalClusterTraits {
                 ? Optional.empty()
                 : Optional.of(Obstacle.of(
                         "it needs the local cluster with a node for each pod, one for the control plane and a spare one",
-                        "start that with: faultline provision --kubernetes --nodes " + (pods + 2)));
+                        "start that with: " + LauncherName.command("provision --kubernetes --nodes ") + (pods + 2)));
     }
 }

@@ -1,10 +1,10 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
 import dev.faultline.checkers.internal.DamageWords;
-import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
-import dev.faultline.harness.run.internal.legacy.DamageExcuses;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.internal.LogLineClassifier;
+import dev.faultline.harness.run.internal.legacy.DamageExcuses;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

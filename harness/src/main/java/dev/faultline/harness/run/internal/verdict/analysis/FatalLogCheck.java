@@ -1,13 +1,12 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
-import dev.faultline.harness.store.internal.PanicMessages;
-import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.checkers.internal.DamageWords;
-import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
-import dev.faultline.harness.run.internal.legacy.DamageExcuses;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
+import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.internal.FileTrees;
+import dev.faultline.harness.run.internal.legacy.DamageExcuses;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.verdict.analysis.CrashSignScanner.Kind;
 import dev.faultline.harness.run.internal.verdict.analysis.CrashSignScanner.Sign;
 import dev.faultline.harness.store.FaultEffect;
@@ -16,6 +15,7 @@ import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.DiskErrorReactions;
+import dev.faultline.harness.store.internal.PanicMessages;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 /** Searches the nodes' logs for fatal messages. */
 public final class FatalLogCheck {
     /** How etcd reports that its replicas differ. */
-    static final Pattern INCONSISTENT_REPLICAS =
-            Pattern.compile("(?i)(?<!\\bno )\\b(?:found data inconsistency|data inconsistency (?:detected|with peers))");
+    static final Pattern INCONSISTENT_REPLICAS = Pattern.compile(
+            "(?i)(?<!\\bno )\\b(?:found data inconsistency|data inconsistency (?:detected|with peers))");
 
     private static final LogPatterns WITH_SANITIZERS = withSanitizers(LogPatterns.DEFAULT);
 

@@ -56,12 +56,11 @@ final class FaultContextExplainer {
                                 : during(window, within));
             }
         }
-        // A fault can destroy or repeat what was acknowledged before it, so a quiet time says nothing about such a
-        // write. It is only named to account for the rest, after the sentences about those that met a fault.
+        // A fault can destroy or repeat what was acknowledged outside it, so a quiet time says nothing about such a
+        // write.
         boolean readLater = witness.cited().stream().anyMatch(one -> one.culprit() && !one.wrong())
                 || WitnessToEvidence.of(witness).stream().anyMatch(Evidence.Duplicated.class::isInstance);
-        boolean someMetFaults = lines.size() > witness.story().size();
-        if (!readLater || someMetFaults) {
+        if (!readLater) {
             undisturbed().ifPresent(line -> lines.add(Role.REMARK.clause("no active fault", line)));
         }
         return lines;

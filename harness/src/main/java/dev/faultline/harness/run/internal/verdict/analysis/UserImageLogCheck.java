@@ -1,6 +1,5 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
-import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,6 +7,7 @@ import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.TimestampedLogWriter;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.verdict.analysis.CrashSignScanner.Sign;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord;
@@ -52,7 +52,8 @@ public final class UserImageLogCheck {
     private final Map<String, Sign> clues = new TreeMap<>();
 
     /** @param origin the history's time zero */
-    public UserImageLogCheck(RunFolder folder, FaultsRecord faults, Instant origin, LogPatterns declared, ReleaseBehavior behavior) {
+    public UserImageLogCheck(
+            RunFolder folder, FaultsRecord faults, Instant origin, LogPatterns declared, ReleaseBehavior behavior) {
         this.search = new FatalLogCheck(faults, behavior);
         this.folder = folder;
         this.faults = faults;
@@ -75,7 +76,8 @@ public final class UserImageLogCheck {
     /** The setting that ignores this line, which was decoded as ISO 8859-1, and those that differ from it only in numbers. */
     public String settingToIgnore(String line) {
         StringBuilder words = new StringBuilder();
-        new CrashSignScanner(declared, List.of(), ReleaseBehavior.present()).scan(List.of(line).iterator(), sign -> words.append(sign.excerpt()));
+        new CrashSignScanner(declared, List.of(), ReleaseBehavior.present())
+                .scan(List.of(line).iterator(), sign -> words.append(sign.excerpt()));
         String text = words.isEmpty() ? line : words.toString();
         String regex = text.substring(0, Math.min(text.length(), PATTERN_LENGTH_MAX))
                 .replaceAll("[\\\\^.|?*+()\\[{]", "\\\\$0")
@@ -90,18 +92,14 @@ public final class UserImageLogCheck {
         Instant logOrigin = origin.plus(LogClockOffset.of(log));
         BitSet fatal = new BitSet();
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(Files.newInputStream(log), UTF_8))) {
-            search.scanner(declared, node)
-                    .scan(search.asChecked(reader.lines()).iterator(), sign -> {
-                        long time = sign.index() < times.length ? times[sign.index()] : NO_TIME;
-                        if (counts(node, sign, time, logOrigin)) {
-                            fatal.set(sign.index());
-                        } else {
-                            clues.merge(
-                                    node,
-                                    sign,
-                                    (first, next) -> next.kind().compareTo(first.kind()) < 0 ? next : first);
-                        }
-                    });
+            search.scanner(declared, node).scan(search.asChecked(reader.lines()).iterator(), sign -> {
+                long time = sign.index() < times.length ? times[sign.index()] : NO_TIME;
+                if (counts(node, sign, time, logOrigin)) {
+                    fatal.set(sign.index());
+                } else {
+                    clues.merge(node, sign, (first, next) -> next.kind().compareTo(first.kind()) < 0 ? next : first);
+                }
+            });
         }
         return fatal;
     }

@@ -1,10 +1,10 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
-import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.HasLogPatterns;
 import dev.faultline.harness.system.PaperSystem;
 import dev.faultline.harness.system.internal.RunsUserImages;
@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The lines that a crash-point search takes for fatal after a trial. It excuses the others. The disk of n1 was full. */
 class FatalLinesTest {
-    private static final FatalLogCheck CHECK = new FatalLogCheck(LogsOfBrokenDisksTest.faults("disk", "full"), ReleaseBehavior.present());
+    private static final FatalLogCheck CHECK =
+            new FatalLogCheck(LogsOfBrokenDisksTest.faults("disk", "full"), ReleaseBehavior.present());
 
     private interface WithoutProcess extends PaperSystem {
         @Override
@@ -55,7 +56,6 @@ class FatalLinesTest {
             String line, String node, boolean mayExit, boolean fatal) {
         UserImage image = new UserImage(RunsUserImages.NONE);
 
-        assertThat(CHECK.fatalAmong(List.of(line), image, node, mayExit))
-                .hasSize(fatal ? 1 : 0);
+        assertThat(CHECK.fatalAmong(List.of(line), image, node, mayExit)).hasSize(fatal ? 1 : 0);
     }
 }

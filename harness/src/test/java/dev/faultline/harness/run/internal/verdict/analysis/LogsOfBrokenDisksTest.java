@@ -1,12 +1,11 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
-import java.util.Map;
-import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Valid;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RunFolder;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,7 +144,8 @@ class LogsOfBrokenDisksTest {
         RunFolder folder = new RunFolder(path);
         Files.writeString(Files.createDirectories(folder.logs("n1")).resolve("db.log"), line);
 
-        Finding found = new FatalLogCheck(faults("kill", "nodes"), ReleaseBehavior.present()).judge(folder, common -> common);
+        Finding found =
+                new FatalLogCheck(faults("kill", "nodes"), ReleaseBehavior.present()).judge(folder, common -> common);
 
         List<?> messages = (List<?>) found.details().get(LogPatterns.MESSAGES);
         assertThat(Symptoms.ofLogLine(line))
@@ -165,12 +166,15 @@ class LogsOfBrokenDisksTest {
         assertThat(check.clues()).isEmpty();
 
         assertThat(passes(faults("disk", shape), "n1", line, false)).isTrue();
-        assertThat(check.clues()).hasSize(clues).allMatch(clue -> clue.matches("n1 logged .*(mismatch|corrupt).* only a clue"));
+        assertThat(check.clues())
+                .hasSize(clues)
+                .allMatch(clue -> clue.matches("n1 logged .*(mismatch|corrupt).* only a clue"));
     }
 
     @Test
     void a_report_of_inconsistent_replicas_is_more_than_a_clue() throws IOException {
-        assertThat(passes(faults("kill", "nodes"), "n1", "found data inconsistency with peers", false)).isFalse();
+        assertThat(passes(faults("kill", "nodes"), "n1", "found data inconsistency with peers", false))
+                .isFalse();
         assertThat(check.clues()).isEmpty();
     }
 

@@ -1,12 +1,12 @@
 package dev.faultline.harness.run.internal.verdict.analysis;
 
-import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.TimestampedLogWriter;
+import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ExitTimes;
@@ -184,7 +184,8 @@ class UserImageLogCheckTest {
     void the_message_of_a_panic_can_be_ignored() throws IOException {
         declared = declared.ignore("rs:3:1: shutting down");
 
-        assertThat(counts(1, "thread 'main' panicked at a.rs:3:1:~shutting down")).isFalse();
+        assertThat(counts(1, "thread 'main' panicked at a.rs:3:1:~shutting down"))
+                .isFalse();
         assertThat(counts(1, "thread 'main' panicked at a.rs:3:1:~no leader")).isTrue();
     }
 }
