@@ -52,6 +52,7 @@ public final class RegressionTestPrinter {
             return print(trap, JourneyChecker.NAME, launch) + ".option(\"step\", \"" + step + "\")";
         }
         ObjectNode keys = keys(trap, JourneyChecker.NAME, launch);
+        keys.remove("time-limit"); // It was meant for the whole search.
         keys.withObjectProperty("options").put("step", step);
         return name(trap) + "-in-step-" + step + ": " + yaml(keys);
     }

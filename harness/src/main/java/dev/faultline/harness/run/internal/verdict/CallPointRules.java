@@ -1,5 +1,6 @@
 package dev.faultline.harness.run.internal.verdict;
 
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
@@ -196,6 +197,12 @@ final class CallPointRules {
 
     private static String notDone(Violation violation) {
         return "the work was not done within " + Amounts.plain(violation.waitedSeconds()) + " s" + RAISE;
+    }
+
+    /** A journey's checker has itself waited for late work, and demands a repetition. */
+    static List<RuleResult> workloadIsValid(StoredRun run) {
+        Rule rule = DataRules::workloadIsValid;
+        return (run.workload() instanceof ReplaysJourney ? rule : unlessOnlyLate(rule)).check(run);
     }
 
     /** The same rule, except that missing work is no violation unless a single trial or a control has repeated it. */

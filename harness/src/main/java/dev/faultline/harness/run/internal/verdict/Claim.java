@@ -41,7 +41,7 @@ enum Claim {
 
     private static List<Rule> dataRules() {
         return List.of(
-                Rule.required(CallPointRules.unlessOnlyLate(DataRules::workloadIsValid)),
+                Rule.required(CallPointRules::workloadIsValid),
                 CallPointRules.unlessOnlyLate(DeclaredSetRules::effectsMatch),
                 JourneyRules::check,
                 CallPointRules::check,
