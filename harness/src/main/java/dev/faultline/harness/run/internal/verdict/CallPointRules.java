@@ -1,9 +1,9 @@
 package dev.faultline.harness.run.internal.verdict;
 
-import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
+import dev.faultline.harness.client.internal.ReplaysJourney;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.option.Amounts;
