@@ -97,6 +97,36 @@ class JourneyCheckerTest {
     }
 
     @Test
+    void damage_that_a_later_trial_cures_is_still_unknown() {
+        ModelRun run = begun(Label.SHOWN);
+        run.begin(Role.HEALTHY, 0).finishWithoutItems();
+
+        assertUnknown(run.trial(new Trial(ADD, KILL, 1, 1, -1)).healthy(), "had $.count = 0 instead of 1");
+    }
+
+    @Test
+    void a_replay_that_met_a_system_still_recovering_excuses_nothing() {
+        ModelRun run = begun(Label.SHOWN).trials(3, LOST_ITEM);
+        run.begin(Role.HEALTHY, 0).finishWithoutItems();
+
+        assertThat(find(run.healthy().control(ADD)).verdict().word()).isEqualTo("invalid");
+    }
+
+    @Test
+    void a_redirect_to_a_login_is_no_success_even_if_the_healthy_target_has_a_random_id() {
+        String healthy = ExpectedReply.agreedBy(List.of(redirect("/notes/aBx"), redirect("/notes/Zqy")))
+                .orElseThrow()
+                .signature();
+
+        assertThat(redirect("/notes/mNo").acknowledges(healthy)).isTrue();
+        assertThat(redirect("/login").acknowledges(healthy)).isFalse();
+    }
+
+    private static JourneyReply redirect(String location) {
+        return JourneyReply.answered(302, location, Map.of(), false, "");
+    }
+
+    @Test
     void a_write_that_no_read_shows_is_unknown_unless_it_is_marked() {
         assertUnknown(begun(Label.HIDDEN).healthy(), "no read shows the result of step 4 (POST /label)");
         assertThat(find(begun(Label.MARKED_HIDDEN).healthy()).verdict().word()).isEqualTo("valid");

@@ -1,5 +1,7 @@
 package dev.faultline.clients.internal.http;
 
+import dev.faultline.checkers.history.EventType;
+import dev.faultline.checkers.internal.journey.JourneyReply;
 import static dev.faultline.clients.internal.http.ScriptedServer.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -92,6 +94,45 @@ class JourneyDeclarationTest extends ScriptedClients {
         assertThat(server.requests.get(2)).doesNotContain("Cookie");
     }
 
+    @Test
+    void a_body_that_reports_errors_is_no_success_and_gives_no_value() throws Exception {
+        openJourney();
+        step(FIRST, 2, reply(200, "<input name=csrf value=a>"));
+        JourneyRequest write = new JourneyRequest(FIRST, Role.TRIAL, 3, "", 3, Purpose.STEP, "200", false);
+
+        Completion done = call("write", write.toData(), reply(200, "{\"id\": 7, \"errors\": [\"no database\"]}"));
+
+        assertThat(replyOf(done).acknowledges("200")).isFalse();
+        assertThat(step(FIRST, 4).error()).contains("gave no {note}");
+    }
+
+    @Test
+    void a_list_that_lacks_the_row_of_a_refused_write_says_so_and_one_that_has_it_gives_its_id() throws Exception {
+        open("journey", Map.of("journey", List.of(
+                Map.of("request", "POST /notes/draft{fresh}", "capture", Map.of("note", "/id")),
+                "GET /notes",
+                "GET /notes/{note}")));
+        step(FIRST, 1, reply(201, "{\"id\": 7}"));
+        lookUp(FIRST, Role.REHEARSAL, "[{\"id\": 7, \"name\": \"draft" + FIRST + "\"}]");
+
+        JourneyReply missing = lookUp(FIRST - 1, Role.TRIAL, "[]");
+        JourneyReply shown = lookUp(FIRST - 2, Role.TRIAL, "[{\"id\": 9, \"name\": \"draft" + (FIRST - 2) + "\"}]");
+        step(FIRST - 2, 3, reply(200, "{}"));
+
+        assertThat(missing.problem()).isEqualTo("step 2 does not show what it made");
+        assertThat(shown.problem()).isEmpty();
+        assertThat(sent()).endsWith("GET /notes/9");
+    }
+
+    private JourneyReply lookUp(int replay, Role role, String list) throws Exception {
+        JourneyRequest request = new JourneyRequest(replay, role, 1, "", 2, Purpose.LOOKUP, "200", false);
+        return replyOf(call("read", request.toData(), reply(200, list)));
+    }
+
+    private static JourneyReply replyOf(Completion done) {
+        return JourneyReply.of(EventType.OK, done.value(), null, null);
+    }
+
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 arguments("POST /a", "must be a list of requests, or a mapping with steps"),
@@ -101,6 +142,7 @@ class JourneyDeclarationTest extends ScriptedClients {
                 arguments(List.of(Map.of("request", "POST /a", "observe", false), "GET /a"), "observed"),
                 arguments(List.of(Map.of("request", "POST /a", "until", 200), "GET /a"), "until would repeat"),
                 arguments(List.of(Map.of("request", "POST /a", "login", true, "once", true)), "cannot be combined"),
+                arguments(List.of("POST /a", Map.of("request", "GET /a", "ignore", "/id")), "such as $.rows[*].size"),
                 arguments(List.of("POST /a/{user}", "GET /a"), "needs the setting user"),
                 arguments(
                         List.of("POST /a/{later}", Map.of("request", "GET /a", "capture", Map.of("later", "/id"))),
