@@ -56,11 +56,12 @@ final class FaultContextExplainer {
                                 : during(window, within));
             }
         }
-        // A fault can destroy or repeat what was acknowledged outside it, so a quiet time says nothing about such a
-        // write.
+        // A fault can destroy or repeat what was acknowledged before it, so a quiet time says nothing about such a
+        // write. It is only named to account for the rest, after the sentences about those that met a fault.
         boolean readLater = witness.cited().stream().anyMatch(one -> one.culprit() && !one.wrong())
                 || WitnessToEvidence.of(witness).stream().anyMatch(Evidence.Duplicated.class::isInstance);
-        if (!readLater) {
+        boolean someMetFaults = lines.size() > witness.story().size();
+        if (!readLater || someMetFaults) {
             undisturbed().ifPresent(line -> lines.add(Role.REMARK.clause("no active fault", line)));
         }
         return lines;
