@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +36,11 @@ class ApplicationCallPointsIT {
     private static final String SERVER = """
             $| = 1; $SIG{PIPE} = 'IGNORE'; print "started\\n";
             my $server = IO::Socket::INET->new(LocalPort => 8000, Listen => 64) or die $!;
-            while (my $caller = $server->accept) {
+            # A connection whose request is held must not block its rival.
+            my $open = IO::Select->new($server);
+            while (my ($caller) = $open->can_read) {
+                $open->add(scalar $server->accept), next if $caller == $server;
+                $open->remove($caller);
                 my ($method, $list, $value) = <$caller> =~ m{(\\w+) /(\\w*)/?(\\d*)} or next;
                 <$caller>;
                 %lists = () if $method eq 'DELETE';
@@ -55,7 +60,7 @@ class ApplicationCallPointsIT {
         db = CHAOS.add("db", new GenericContainer<>(Containers.baseImage()))
                 .withExposedPorts(8000)
                 .withCreateContainerCmdModifier(
-                        command -> command.withEntrypoint("perl", "-MIO::Socket::INET", "-e", SERVER));
+                        command -> command.withEntrypoint("perl", "-MIO::Socket::INET", "-MIO::Select", "-e", SERVER));
         db.start();
     }
 
@@ -151,6 +156,31 @@ class ApplicationCallPointsIT {
                     .doesNotContain("not proved for", "did not arrive");
             assertThat(shop.get()).isNotSameAs(first);
         }
+    }
+
+    /** A lock is held while the list has its number an odd number of times. */
+    @Test
+    void a_lock_that_checks_and_then_writes_fails_at_a_race() throws InterruptedException {
+        ChaosContainers.Release toggle = (lock, owner) -> send("POST /locks/" + numberOf(lock));
+        ChaosContainers.Acquire acquire = (lock, owner) -> {
+            boolean free = Collections.frequency(send("GET /locks"), numberOf(lock)) % 2 == 0;
+            if (free) {
+                toggle.release(lock, owner);
+            }
+            return free;
+        };
+        RunFolder run = CHAOS.lock(Duration.ofSeconds(5), acquire, toggle)
+                .trap("race every-write")
+                .recoveryTime(Duration.ofSeconds(1))
+                .results(results)
+                .expect("invalid")
+                .run()
+                .folder();
+        assertThat(guilty(run)).startsWith("race ").contains("/locks");
+    }
+
+    private static long numberOf(String lock) {
+        return Long.parseLong(lock.substring("lock-".length()));
     }
 
     @Test

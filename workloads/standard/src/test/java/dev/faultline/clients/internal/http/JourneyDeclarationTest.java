@@ -1,15 +1,15 @@
 package dev.faultline.clients.internal.http;
 
-import dev.faultline.checkers.history.EventType;
-import dev.faultline.checkers.internal.journey.JourneyReply;
 import static dev.faultline.clients.internal.http.ScriptedServer.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.internal.journey.JourneyOutline;
 import dev.faultline.checkers.internal.journey.JourneyOutline.Kind;
 import dev.faultline.checkers.internal.journey.JourneyOutline.Step;
+import dev.faultline.checkers.internal.journey.JourneyReply;
 import dev.faultline.checkers.internal.journey.JourneyRequest;
 import dev.faultline.checkers.internal.journey.JourneyRequest.Purpose;
 import dev.faultline.checkers.internal.journey.JourneyRequest.Role;
@@ -108,10 +108,14 @@ class JourneyDeclarationTest extends ScriptedClients {
 
     @Test
     void a_list_that_lacks_the_row_of_a_refused_write_says_so_and_one_that_has_it_gives_its_id() throws Exception {
-        open("journey", Map.of("journey", List.of(
-                Map.of("request", "POST /notes/draft{fresh}", "capture", Map.of("note", "/id")),
-                "GET /notes",
-                "GET /notes/{note}")));
+        open(
+                "journey",
+                Map.of(
+                        "journey",
+                        List.of(
+                                Map.of("request", "POST /notes/draft{fresh}", "capture", Map.of("note", "/id")),
+                                "GET /notes",
+                                "GET /notes/{note}")));
         step(FIRST, 1, reply(201, "{\"id\": 7}"));
         lookUp(FIRST, Role.REHEARSAL, "[{\"id\": 7, \"name\": \"draft" + FIRST + "\"}]");
 
