@@ -131,7 +131,7 @@ record StepRemedies(JourneyReplay replay, ValueSources sources) {
     }
 
     /**
-     * Sends the step only in the first journey, if it has worked before and needs nothing that each journey makes anew.
+     * Sends the step only in the first journey, if it has worked before and needs nothing that each journey creates.
      *
      * @param earlier the reply that it got then
      */
