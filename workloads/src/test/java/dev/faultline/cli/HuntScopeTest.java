@@ -2,6 +2,7 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.client.Workload;
@@ -10,14 +11,17 @@ import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.internal.ClaimedGuarantees;
 import dev.faultline.hunt.internal.HuntScope;
+import dev.faultline.hunt.internal.WorkloadChoice;
 import dev.faultline.workloads.bank.Bank;
 import dev.faultline.workloads.register.Register;
 import dev.faultline.workloads.set.GrowOnlySet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +64,42 @@ class HuntScopeTest {
                 .extracting(check -> check.workload().name())
                 .containsExactlyInAnyOrder("register", "set");
         assertThat(new Register().variations(scope.system())).containsKey("deletes");
+    }
+
+    private HuntScope ofCluster(String client) throws IOException {
+        Path file = Files.writeString(folder.resolve("compose.yaml"), """
+                services: {a: {image: db}, b: {image: db}, c: {image: db}}
+                x-faultline: {client: "%s://{host}:{port}", port: 8000, data: /data, leader: is-leader}
+                """.formatted(client));
+        return new ClaimedGuarantees(List.of(), Map.of(), List.of(), List.of(), null, Map.of(), false)
+                .scope(
+                        ComposeSystem.read(file, "compose.yaml", Map.of()).system(),
+                        new ClassPathOption().workloads(),
+                        new UnprobedDocker());
+    }
+
+    private static List<String> workloads(HuntScope scope) {
+        return scope.checks().stream().map(check -> check.workload().name()).toList();
+    }
+
+    @Test
+    void a_client_whose_reads_may_be_stale_gets_the_set() throws IOException {
+        assertThat(workloads(ofCluster("nats"))).containsExactly("set");
+    }
+
+    @Test
+    void a_short_budget_keeps_the_main_workloads_and_lists_the_others() throws IOException {
+        HuntScope all = ofCluster("zookeeper");
+        HuntScope fitting = WorkloadChoice.fitting(all, Duration.ofMinutes(10), new Seed(1));
+
+        assertThat(workloads(fitting)).hasSize(8).contains("set", "register", "append", "set-full");
+        assertThat(fitting.leftOut().get(0).split(": ")[1].split(", "))
+                .hasSize(all.checks().size() - 8)
+                .doesNotContainAnyElementsOf(workloads(fitting));
+        assertThat(workloads(WorkloadChoice.fitting(all, Duration.ofMinutes(10), new Seed(2))))
+                .isNotEqualTo(workloads(fitting));
+        assertThat(WorkloadChoice.fitting(all, Duration.ofMinutes(30), new Seed(1)))
+                .isSameAs(all);
     }
 
     @Test

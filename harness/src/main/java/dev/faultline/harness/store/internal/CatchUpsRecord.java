@@ -57,7 +57,7 @@ public record CatchUpsRecord(
     /**
      * The counts of one run, or of several.
      *
-     * @param fullCopies the catch-ups after a lag that had led to a full copy when it was observed
+     * @param fullCopies the catch-ups after a lag that had led to a full copy when it was observed, unless they missed their point
      */
     public record Coverage(long catchUps, long interrupted, long fullCopies, long interruptedFullCopies) {
         public static final Coverage NONE = new Coverage(0, 0, 0, 0);
@@ -84,8 +84,9 @@ public record CatchUpsRecord(
                 .filter(ObservedLag::fullCopy)
                 .map(ObservedLag::lag)
                 .collect(Collectors.toSet());
-        List<CatchUp> copies =
-                catchUps.stream().filter(one -> copying.contains(one.lag())).toList();
+        List<CatchUp> copies = catchUps.stream()
+                .filter(one -> copying.contains(one.lag()) && one.outcome() != Outcome.NOT_REACHED)
+                .toList();
         return new Coverage(
                 catchUps.size(),
                 catchUps.stream().filter(CatchUp::interrupted).count(),

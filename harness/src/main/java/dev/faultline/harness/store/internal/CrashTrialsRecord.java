@@ -121,12 +121,15 @@ public record CrashTrialsRecord(
      * @param points those of an earlier census, whose provocations the search's own census leaves out
      * @param trials those of the hunt's earlier searches
      * @param passed the pairs that earlier hunts have covered, which come after the others
-     * @param givesUpEarly whether the search ends once a node repeats the error with which it exits, because another run will confirm that
+     * @param givesUpEarly whether the search ends once a node repeats the error with which it exits, because another run gives it the whole recovery time
      * @param symptoms those of the earlier searches; a fatal log line with one of them does not end this one
      */
     public record Earlier(
             List<Point> points, List<Trial> trials, Set<Pair> passed, boolean givesUpEarly, Set<String> symptoms) {
         public static final Earlier NOTHING = new Earlier(List.of(), List.of(), Set.of(), false, Set.of());
+
+        /** For a run that only tells whether one trap alone repeats the failure of a search. */
+        public static final Earlier REPETITION = new Earlier(List.of(), List.of(), Set.of(), true, Set.of());
     }
 
     /** Returns empty for a run that was no search. */

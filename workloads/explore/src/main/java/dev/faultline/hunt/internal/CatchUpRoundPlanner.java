@@ -21,8 +21,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -75,15 +77,27 @@ final class CatchUpRoundPlanner {
                         .isPresent();
     }
 
-    /** A set shows every write that a replica lacks. */
+    /** A set shows every write that a replica lacks. Without a workload that reads back after each trial, the final reads must do. */
     private static Optional<Check> check(HuntScope scope) {
         return scope.readableChecks().stream()
-                .min(Comparator.comparing(check -> ((ReadsBack) check.workload()).overwrites()));
+                .min(Comparator.comparing(check -> ((ReadsBack) check.workload()).overwrites()))
+                .or(() -> scope.checks().stream()
+                        .filter(check -> WorkloadChoice.DURABLE.contains(check.name()))
+                        .findFirst());
     }
 
     /** The part of the budget that other searches must leave to these. */
     Duration share() {
         return share;
+    }
+
+    /** The lowest threshold for snapshots brings a full copy soonest. A variable that is no number gets its first value. */
+    Map<String, String> variables() {
+        Comparator<String> byNumber =
+                Comparator.comparingLong(value -> value.matches("\\d{1,18}") ? Long.parseLong(value) : Long.MAX_VALUE);
+        Map<String, String> lowest = new TreeMap<>();
+        scope.reach().variables().forEach((name, values) -> lowest.put(name, Collections.min(values, byNumber)));
+        return lowest;
     }
 
     /** Returns empty if the searches are over. */
@@ -131,14 +145,18 @@ final class CatchUpRoundPlanner {
         return scope.faults().stream().anyMatch(fault -> fault.word().matches(pattern));
     }
 
-    /** The next search leaves out the traps that this round has tried. */
-    void learn(RoundResult result) {
+    /**
+     * The next search leaves out the traps that this round has tried.
+     *
+     * @param isNew whether it shows a symptom that the user has not listed; the hunt then cannot pass, so the round costs no share
+     */
+    void learn(RoundResult result, boolean isNew) {
         Optional<CrashTrialsRecord> search = result.observed().pointSearch().map(RoundTrials::record);
         search.ifPresent(record -> trials.addAll(record.trials()));
         symptoms.addAll(result.symptoms());
         boolean mayGoOn = search.filter(record ->
                         record.ending() != Ending.COMPLETE && !record.trials().isEmpty())
                 .isPresent();
-        time = mayGoOn ? time.minusSeconds(Math.round(result.seconds())) : Duration.ZERO;
+        time = mayGoOn ? time.minusSeconds(isNew ? 0 : Math.round(result.seconds())) : Duration.ZERO;
     }
 }

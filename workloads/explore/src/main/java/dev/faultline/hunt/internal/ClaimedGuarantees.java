@@ -287,6 +287,9 @@ public record ClaimedGuarantees(
         List<Check> checks = candidates.stream()
                 .filter(check -> !workloads.isEmpty() || isClaimed(system, check))
                 .toList();
+        if (checks.isEmpty() && system.origin().isPresent()) {
+            checks = WorkloadChoice.leastDemanding(candidates).stream().toList();
+        }
         if (checks.isEmpty()) {
             throw new SettingException(
                     "--workload",

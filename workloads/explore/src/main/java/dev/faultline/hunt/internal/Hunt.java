@@ -196,7 +196,8 @@ public final class Hunt {
                 learned++;
             }
         }
-        boolean inTime = planned == 0 || timeLeft().compareTo(Duration.ZERO) > 0;
+        Duration needed = planner.owesRound() ? Duration.ZERO : turns.usualEnding();
+        boolean inTime = planned == 0 || timeLeft().compareTo(needed) > 0;
         return !stopped
                 && planner.hasNext()
                 && (planner.pointSearches.mustConfirm() || (planned < limits.rounds() && inTime));
@@ -262,7 +263,7 @@ public final class Hunt {
                 if (next.round.style() == InjectionStyle.CRASH_POINTS) {
                     planner.pointSearches.learn(result, findings.isNew(result));
                 } else if (next.round.style() == InjectionStyle.CATCH_UPS) {
-                    planner.catchUps.learn(result);
+                    planner.catchUps.learn(result, findings.isNew(result));
                 }
                 searching &= !next.round.style().hasOwnBudget();
                 report(result, next);

@@ -5,7 +5,13 @@ import dev.faultline.harness.run.internal.crashimages.CrashImageDrill;
 import dev.faultline.harness.run.internal.crashpoints.TrialSearch;
 import dev.faultline.harness.system.TellsRole.Standing;
 import dev.faultline.harness.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -16,6 +22,8 @@ import java.util.function.BiConsumer;
 final class LoadPhaseLock {
     private final Clock clock;
     private final Set<Integer> done = new HashSet<>();
+    private final Map<Integer, Long> loadEndedAt = new HashMap<>();
+    private final List<Long> endings = new ArrayList<>();
     private int current = 1;
     private boolean open;
     private long currentSince;
@@ -64,12 +72,24 @@ final class LoadPhaseLock {
         }
         currentServed = status.ok() > 0;
         if (status.seconds() >= status.ofSeconds()) {
-            end(round);
+            loadEndedAt.put(round, clock.nanos());
+            endTurn(round);
         }
     }
 
-    /** Ends a round's turn, also if it never had it. */
+    /** Notes that a round has been checked. That ends its turn, also if it never had it. */
     synchronized void end(int round) {
+        Optional.ofNullable(loadEndedAt.remove(round)).ifPresent(since -> endings.add(clock.nanos() - since));
+        endTurn(round);
+    }
+
+    /** The median time from a round's time limit to its verdict, which includes its final reads and its final failover. */
+    synchronized Duration usualEnding() {
+        return Duration.ofNanos(
+                endings.stream().sorted().skip(endings.size() / 2).findFirst().orElse(0L));
+    }
+
+    private void endTurn(int round) {
         if (round < current) {
             return;
         }

@@ -31,13 +31,8 @@ import org.slf4j.LoggerFactory;
 final class RoundPlanner {
     private static final Logger LOG = LoggerFactory.getLogger(RoundPlanner.class);
 
-    /** These workloads check the most per operation, so they come first and get more rounds. */
-    private static final List<String> MAIN = List.of("set", "register", "append", "watch", "set-full", "log");
-
+    /** The main workloads get this many times the rounds of the others. */
     private static final int MAIN_WEIGHT = 4;
-
-    /** These workloads read all their data at the end, so they show what a fault at a crash point has lost. */
-    private static final List<String> DURABLE = List.of("set", "set-full", "log", "files", "queue");
 
     /** The guarantee that the user has named matters most, so its workloads get this many times their usual share. */
     private static final int NAMED_FACTOR = 4;
@@ -118,9 +113,8 @@ final class RoundPlanner {
         this.simulated = new SimulatedRoundPlanner(scope, lessons, tests.choosesLatency());
         this.cluster = new ClusterRoundPlanner(scope, lessons);
         this.traps = new RareTrapChooser(scope);
-        List<Check> all = scope.checks().stream()
-                .sorted(Comparator.comparingInt(check -> isMain(check) ? MAIN.indexOf(check.name()) : MAIN.size()))
-                .toList();
+        List<Check> all =
+                scope.checks().stream().sorted(WorkloadChoice.MAIN_FIRST).toList();
         this.checks = all.stream().filter(check -> !check.isJourney()).toList();
         this.tiers = new TierRoundPlanner(scope, all, budget);
         this.images = new CrashImageRoundPlanner(scope, budget);
@@ -128,7 +122,7 @@ final class RoundPlanner {
         this.pointSearches = new CrashPointRoundPlanner(
                 scope,
                 checks.stream()
-                        .filter(check -> DURABLE.contains(check.name()))
+                        .filter(check -> WorkloadChoice.DURABLE.contains(check.name()))
                         .findFirst()
                         .orElse(all.get(0)),
                 images.laterBudget().minus(catchUps.share()));
@@ -161,6 +155,11 @@ final class RoundPlanner {
         return planned == 0 || !scope.hasOnlyJourney();
     }
 
+    /** Whether a workload still needs its first round, without which the hunt cannot pass. */
+    boolean owesRound() {
+        return checks.stream().anyMatch(check -> !used.contains(check.name()));
+    }
+
     /** @param left what remains of the budget */
     Round next(Duration left) {
         planned++;
@@ -168,12 +167,13 @@ final class RoundPlanner {
         if (atCalls.isPresent()) {
             return atCalls.get();
         }
+        boolean mayCatchUp = planned > ROUNDS_BEFORE_SEARCH && !pointSearches.mustConfirm();
         boolean maySearch = scope.nodeCounts().get(0) == 1
                 || (planned > ROUNDS_BEFORE_SEARCH && cluster.due().isEmpty());
         return images.next(tests.common(), left)
                 .filter(any -> !imagesRuledOut)
                 .map(plan -> ofStorage(InjectionStyle.CRASH_IMAGES, plan))
-                .or(() -> maySearch && !pointSearches.mustConfirm()
+                .or(() -> mayCatchUp
                         ? catchUps.next(tests.common(), left).map(plan -> ofStorage(InjectionStyle.CATCH_UPS, plan))
                         : Optional.empty())
                 .or(() -> maySearch
@@ -202,12 +202,13 @@ final class RoundPlanner {
         }
     }
 
-    /** All these searches have the same variables, so that the points of one census apply to the others. */
+    /** All searches of one style have the same variables, so that the points of one census apply to the others. */
     private Round ofStorage(InjectionStyle style, CrashPointRoundPlanner.Plan plan) {
         used.add(plan.check().name());
         searched = true;
-        Map<String, String> variables =
-                variables(InjectionStyle.CRASH_POINTS, seed.fork("sweeps").dice());
+        Map<String, String> variables = style == InjectionStyle.CATCH_UPS
+                ? catchUps.variables()
+                : variables(InjectionStyle.CRASH_POINTS, seed.fork("sweeps").dice());
         Seed own = new Seed(seed.fork("round").fork(planned).dice().below(SEEDS));
         Test test = tests.of(plan.check().name(), plan.settings(), variables, own);
         return new Round(planned, style, test, RunWatch.NOBODY, variables, plan.earlier());
@@ -252,13 +253,9 @@ final class RoundPlanner {
                         .orElseThrow());
     }
 
-    private static boolean isMain(Check check) {
-        return MAIN.contains(check.name());
-    }
-
     /** The inverse of a workload's weight. Each inconclusive round halves its share. */
     private double stride(Check check) {
-        int weight = (isMain(check) ? MAIN_WEIGHT : 1)
+        int weight = (WorkloadChoice.isMain(check) ? MAIN_WEIGHT : 1)
                 * (check.isNamed() || lessons.isPromising(check.name()) ? NAMED_FACTOR : 1);
         return (double) (1 << lessons.setbacks(check.name())) / weight;
     }
@@ -309,7 +306,7 @@ final class RoundPlanner {
                 ? FaultMix.of(style, turn, scope, lessons, dice)
                 : (style == InjectionStyle.FAILOVER ? cluster.failover(share, dice) : cluster.sequence(dice)).fitted(1);
         TestSettings real = new RealTimeRoundSettings(scope, lessons, traps).settings(style, mix, load, dice);
-        real = DURABLE.contains(check.name()) ? RealTimeRoundSettings.withTimeToReadAll(real) : real;
+        real = WorkloadChoice.DURABLE.contains(check.name()) ? RealTimeRoundSettings.withTimeToReadAll(real) : real;
         real = awaits ? cluster.judged(cluster.longEnough(real, check)) : real;
         return mix.words().isEmpty() ? real : cluster.withFinalFailover(real, check);
     }

@@ -125,6 +125,24 @@ class CatchUpRoundPlannerTest {
     }
 
     @Test
+    void it_takes_the_lowest_value_of_each_variable() {
+        HuntScope base = cluster(3, List.of(), "kill");
+        Map<String, List<String>> values = Map.of("SNAPSHOTS", List.of("1000", "200"), "MODE", List.of("b", "a"));
+        HuntScope scope = new HuntScope(
+                base.system(),
+                base.checks(),
+                base.faults(),
+                base.targets(),
+                base.nodeCounts(),
+                List.of(),
+                new HuntScope.Reach(true, List.of(), List.of(), false, values),
+                true);
+
+        assertThat(new CatchUpRoundPlanner(scope, BUDGET).variables())
+                .isEqualTo(Map.of("SNAPSHOTS", "200", "MODE", "b"));
+    }
+
+    @Test
     void it_needs_kills_a_spare_member_and_enough_time() {
         assertThat(first(cluster(3, List.of(), "pause"), BUDGET)).isEmpty();
         assertThat(first(cluster(1, List.of(), "kill"), BUDGET)).isEmpty();
@@ -135,13 +153,20 @@ class CatchUpRoundPlannerTest {
     void a_search_that_fails_early_is_followed_by_one_without_its_traps() {
         CatchUpRoundPlanner planner = new CatchUpRoundPlanner(cluster(3, List.of(), "kill"), BUDGET);
 
-        planner.learn(searched("invalid", Ending.LOSS, TRAP));
+        planner.learn(searched("invalid", Ending.LOSS, TRAP), false);
 
         CrashPointRoundPlanner.Plan next =
                 planner.next(TestSettings.DEFAULTS, BUDGET).orElseThrow();
         assertThat(next.earlier().trials()).containsExactly(TRIAL);
         assertThat(next.settings().get(Setting.TIME_LIMIT)).hasSeconds(200);
-        planner.learn(searched("valid", Ending.COMPLETE, null));
+        planner.learn(searched("invalid", Ending.LOSS, TRAP), true);
+        assertThat(planner.next(TestSettings.DEFAULTS, BUDGET)
+                        .orElseThrow()
+                        .settings()
+                        .get(Setting.TIME_LIMIT))
+                .as("after a new finding")
+                .hasSeconds(200);
+        planner.learn(searched("valid", Ending.COMPLETE, null), false);
         assertThat(planner.next(TestSettings.DEFAULTS, BUDGET)).isEmpty();
     }
 

@@ -70,4 +70,16 @@ class LoadPhaseLockTest implements Clock {
         turns.end(1);
         assertThat(turns.loadSeconds()).isEqualTo(20);
     }
+
+    @Test
+    void the_usual_ending_is_the_median_time_from_a_time_limit_to_the_verdict() {
+        assertThat(turns.usualEnding()).isZero();
+        int round = 0;
+        for (long ending : new long[] {90, 4, 12}) {
+            load(++round, seconds, 20, 1);
+            seconds += ending;
+            turns.end(round);
+        }
+        assertThat(turns.usualEnding()).hasSeconds(12);
+    }
 }

@@ -42,8 +42,11 @@ final class CatchUpInterrupter {
     /** A copy in many parts has points only in its first ones. */
     private static final int MESSAGES_MAX = 4;
 
-    /** A replica may store what it has received after it has begun to serve. */
-    private static final Duration TRAILING = Duration.ofMillis(300);
+    /** A replica may serve from its peers before it has caught up, or store what it has received only later. */
+    private static final Duration TRAILING = Duration.ofMillis(1200);
+
+    /** A point that was seen once gets longer, because only a miss costs this time. */
+    private static final Duration TRAILING_FOR_POINT = Duration.ofSeconds(3);
 
     /** A graceful stop or an action may wait for what is held, so that goes on after this time. */
     private static final Duration HEAD_START = Duration.ofMillis(700);
@@ -62,6 +65,7 @@ final class CatchUpInterrupter {
     private final Dice dice;
     private @Nullable ArmedTrap armed;
     private long armedAt;
+    private String source = "";
 
     /**
      * @param calls the file calls before the first large message, and then those after each
@@ -118,7 +122,7 @@ final class CatchUpInterrupter {
         messages.watch(number -> number <= MESSAGES_MAX ? Hold.BEFORE_LAST_BYTE : Hold.NOWHERE);
         try {
             members.bringBack(List.of(replica));
-            for (Optional<Held> held = awaitMessage(); held.isPresent(); held = awaitMessage()) {
+            for (Optional<Held> held = awaitMessage(TRAILING); held.isPresent(); held = awaitMessage(TRAILING)) {
                 try {
                     seen.add(takeCalls(replica));
                     sizes.add(held.get().bytes);
@@ -134,15 +138,15 @@ final class CatchUpInterrupter {
         return new Observation(seen, sizes);
     }
 
-    private Optional<Held> awaitMessage() {
-        awaitHoldOrEnd();
+    private Optional<Held> awaitMessage(Duration trailing) {
+        awaitHoldOrEnd(trailing);
         return messages.take();
     }
 
-    /** The catch-up is over when the replica serves the writes that it has missed. */
-    private void awaitHoldOrEnd() {
+    /** The catch-up is over soon after the replica serves the writes that it has missed. */
+    private void awaitHoldOrEnd(Duration trailing) {
         members.readUnnoted();
-        steps.await(TRAILING, () -> false);
+        steps.await(trailing, () -> false);
     }
 
     private void note(Held message) {
@@ -154,8 +158,18 @@ final class CatchUpInterrupter {
                 Locale.ROOT, "message %d from %s, %,d bytes", message.number, message.sender, message.bytes);
     }
 
-    /** Returns the number of the second fault, or empty if the catch-up did not reach the point. */
-    OptionalInt interrupt(SecondFault fault, CatchUpPoint point, String source) {
+    /** The peer from which the replica copied in the latest interrupted catch-up. */
+    String source() {
+        return source;
+    }
+
+    /**
+     * Returns the number of the second fault, or empty if the catch-up did not reach the point.
+     *
+     * @param expectedSource counts unless a held message shows another peer
+     */
+    OptionalInt interrupt(SecondFault fault, CatchUpPoint point, String expectedSource) {
+        source = expectedSource;
         Hold hold = point instanceof InMessage in && in.middle() ? Hold.IN_MIDDLE : Hold.BEFORE_LAST_BYTE;
         Optional<Held> message = Optional.empty();
         try {
@@ -166,19 +180,20 @@ final class CatchUpInterrupter {
             }
             members.bringBack(List.of(replica));
             if (point.message() > 0) {
-                message = awaitMessage();
+                message = awaitMessage(TRAILING_FOR_POINT);
                 if (message.isEmpty()) {
                     return OptionalInt.empty();
                 }
+                source = members.away().contains(message.get().sender) ? source : message.get().sender;
                 if (!(point instanceof AtFile file)) {
-                    return atMessage(fault, message.get(), source);
+                    return atMessage(fault, message.get());
                 }
                 note(message.get());
                 arm(file);
                 message.get().deliver();
             }
-            awaitHoldOrEnd();
-            return atFile(fault, (AtFile) point, source);
+            awaitHoldOrEnd(TRAILING_FOR_POINT);
+            return atFile(fault, (AtFile) point);
         } finally {
             messages.stopWatching();
             message.ifPresent(Held::deliver);
@@ -195,14 +210,14 @@ final class CatchUpInterrupter {
                 .orElse(null);
     }
 
-    private OptionalInt atMessage(SecondFault fault, Held message, String source) {
+    private OptionalInt atMessage(SecondFault fault, Held message) {
         members.note(
                 CatchUpsRecord.PEERS,
                 replica,
                 describe(message) + String.format(Locale.ROOT, ", held after %,d", message.passed),
                 fault.word());
         if (!fault.equals(SecondFault.KILL) && !fault.killsSource()) {
-            return whileHeld(fault, source, fault.equals(SecondFault.RESET) ? message::drop : message::deliver);
+            return whileHeld(fault, fault.equals(SecondFault.RESET) ? message::drop : message::deliver);
         }
         int number = kill(fault.equals(SecondFault.KILL_SOURCE) ? source : replica);
         if (fault.equals(SecondFault.KILL_BOTH)) {
@@ -212,7 +227,7 @@ final class CatchUpInterrupter {
         return OptionalInt.of(number);
     }
 
-    private OptionalInt atFile(SecondFault fault, AtFile point, String source) {
+    private OptionalInt atFile(SecondFault fault, AtFile point) {
         ArmedTrap trap = armed;
         // A script that prepares the start may make the call before there is a process to hit.
         if (trap == null
@@ -230,7 +245,7 @@ final class CatchUpInterrupter {
                 ? Optional.of(TrapEffect.KILL)
                 : fault.diskEffect();
         if (effect.isEmpty()) {
-            return whileHeld(fault, source, () -> disk.orElseThrow().command("release", "ok"));
+            return whileHeld(fault, () -> disk.orElseThrow().command("release", "ok"));
         }
         int number = spring(effect.get(), held, point);
         if (fault.killsSource()) {
@@ -260,7 +275,7 @@ final class CatchUpInterrupter {
     }
 
     /** Injects a fault that the replica's process outlives, at least for a moment, and then ends the hold. */
-    private OptionalInt whileHeld(SecondFault fault, String source, Runnable release) {
+    private OptionalInt whileHeld(SecondFault fault, Runnable release) {
         if (fault.equals(SecondFault.STOP)) {
             int number = members.add(new Terminate(new TreeSet<>(Set.of(replica))));
             steps.inject(number, HEAD_START, release);
@@ -268,7 +283,7 @@ final class CatchUpInterrupter {
             return OptionalInt.of(number);
         }
         if (fault.isAction()) {
-            return OptionalInt.of(act(Objects.requireNonNull(actions.get(fault.word())), source, release));
+            return OptionalInt.of(act(Objects.requireNonNull(actions.get(fault.word())), release));
         }
         try {
             if (fault.killsSource()) {
@@ -286,7 +301,7 @@ final class CatchUpInterrupter {
         }
     }
 
-    private int act(ActionKind kind, String source, Runnable release) {
+    private int act(ActionKind kind, Runnable release) {
         int number = members.add(
                 new ActionFault(kind, new TreeSet<>(Set.of(kind.action().isOnLeader() ? source : replica))));
         try {

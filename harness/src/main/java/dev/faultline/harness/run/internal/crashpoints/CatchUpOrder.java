@@ -3,7 +3,6 @@ package dev.faultline.harness.run.internal.crashpoints;
 import dev.faultline.harness.fault.internal.trap.CatchUpPoint;
 import dev.faultline.harness.fault.internal.trap.CatchUpPoint.AtFile;
 import dev.faultline.harness.fault.internal.trap.CatchUpTrap;
-import dev.faultline.harness.fault.internal.trap.Lag;
 import dev.faultline.harness.fault.internal.trap.Lag.Feature;
 import dev.faultline.harness.fault.internal.trap.SecondFault;
 import dev.faultline.harness.time.Dice;
@@ -29,9 +28,10 @@ final class CatchUpOrder {
     private static final int FULL_COPY_TURNS = 2;
 
     private final List<SecondFault> faults;
+    private final List<SecondFault> tieBreak;
     private final Dice dice;
     private final List<Place> places = new ArrayList<>();
-    private final Map<Lag, Integer> turns = new HashMap<>();
+    private final Map<String, Integer> turns = new HashMap<>();
     private final Map<SecondFault, Integer> uses = new HashMap<>();
     private final Set<String> tried;
 
@@ -53,16 +53,16 @@ final class CatchUpOrder {
         }
     }
 
-    /** @param tried the traps that earlier searches have sprung */
+    /** @param tried the traps that earlier searches have sprung; they count as turns of their lags */
     CatchUpOrder(List<SecondFault> faults, Set<String> tried, Dice dice) {
         this.faults = faults;
+        this.tieBreak = dice.shuffled(faults);
         this.tried = new HashSet<>(tried);
         this.dice = dice;
+        tried.forEach(text -> turns.merge(CatchUpTrap.parse(text).lag().text(), 1, Integer::sum));
     }
 
-    /** Replaces the points of an earlier observation of the same lag. */
     void add(LagPoints lag) {
-        places.removeIf(place -> place.lag.lag().equals(lag.lag()));
         dice.shuffled(lag.points()).forEach(point -> places.add(new Place(lag, point)));
     }
 
@@ -77,12 +77,15 @@ final class CatchUpOrder {
                 .flatMap(place -> untried(place)
                         .filter(allowed)
                         .min(Comparator.comparing((CatchUpTrap trap) -> !isTelling(trap, place.point))
-                                .thenComparing(trap -> uses.getOrDefault(trap.fault(), 0))));
+                                .thenComparing(trap -> uses.getOrDefault(trap.fault(), 0))
+                                .thenComparing(trap -> tieBreak.indexOf(trap.fault()))));
     }
 
     private Stream<CatchUpTrap> untried(Place place) {
         return faults.stream()
                 .filter(fault -> fault.appliesTo(place.point))
+                // A replica that is still starting would get an action only after the hold.
+                .filter(fault -> !fault.isAction() || place.lag.lag().has(Feature.CUT))
                 .map(place::with)
                 .filter(trap -> !tried.contains(trap.text()));
     }
@@ -93,18 +96,24 @@ final class CatchUpOrder {
                 .count();
     }
 
-    /** In a full copy, the calls before its data arrives are those of any start. The other lags contain a plain short one. */
+    /**
+     * A rename commits a state, so the points on both sides of it come first, with the messages of a full copy. The calls on a temporary
+     * file leave the same state as the point before its rename. In a full copy, the calls before its data arrives are those of any start.
+     * The other lags contain a plain short one.
+     */
     private static int rank(LagPoints lag, CatchUpPoint point) {
-        int ofLag = lag.lag().features().isEmpty() && !lag.isFullCopy() ? 1 : 0;
-        if (!(point instanceof AtFile file) || lag.ownFiles().contains(file.file())) {
-            return ofLag;
+        int ofLag = lag.lag().features().isEmpty() && !lag.isFullCopy() ? 2 : 0;
+        if (!(point instanceof AtFile file)) {
+            return ofLag + (lag.isFullCopy() ? 0 : 1);
         }
-        if (lag.isMarker(file.file())) {
-            return ofLag + 2;
+        if (lag.isMarker(file.file()) || lag.isTemporary(file.file())) {
+            return ofLag + 4;
         }
-        boolean early =
-                lag.isFullCopy() && file.message() == 0 && !lag.messages().isEmpty();
-        return ofLag + (file.changesFileSet() && !early ? 0 : 1);
+        boolean own = lag.ownFiles().contains(file.file());
+        if (lag.isFullCopy() && !own && lag.isBeforeMessages(file)) {
+            return ofLag + 3;
+        }
+        return ofLag + (lag.isAtRename(file) ? 0 : own || file.changesFileSet() ? 1 : 2);
     }
 
     private static boolean isLaterCall(CatchUpPoint point) {
@@ -112,7 +121,7 @@ final class CatchUpOrder {
     }
 
     private double usedShare(Place place) {
-        return (turns.getOrDefault(place.lag.lag(), 0) + 1.0) / (place.lag.isFullCopy() ? FULL_COPY_TURNS : 1);
+        return (turns.getOrDefault(place.lag.lag().text(), 0) + 1.0) / (place.lag.isFullCopy() ? FULL_COPY_TURNS : 1);
     }
 
     /**
@@ -130,7 +139,7 @@ final class CatchUpOrder {
 
     /** Notes whether a catch-up has reached the point of its trap. */
     void learn(CatchUpTrap trap, boolean reached) {
-        turns.merge(trap.lag(), 1, Integer::sum);
+        turns.merge(trap.lag().text(), 1, Integer::sum);
         if (reached) {
             tried.add(trap.text());
             uses.merge(trap.fault(), 1, Integer::sum);

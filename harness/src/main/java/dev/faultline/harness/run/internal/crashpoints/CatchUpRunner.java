@@ -110,10 +110,13 @@ final class CatchUpRunner {
 
     private Outcome runAndCheckLog(CatchUpTrap trap, Result result) {
         Set<String> symptoms = new HashSet<>();
+        boolean dependedOn = true;
         try {
             run(trap, result);
         } catch (RunningMembers.Unserved e) {
             members.settle();
+            script.restartReplica();
+            dependedOn = false;
             if (!e.hasExited) {
                 script.keepQuorum();
                 leftOut.accept("further steps that take the quorum away: a bare quorum did not serve during '"
@@ -132,7 +135,7 @@ final class CatchUpRunner {
         if (trap.point().isPresent() && !isInterrupted(result)) {
             return result.secondFault.isPresent() ? Outcome.NOT_PROVED : Outcome.NOT_REACHED;
         }
-        return Outcome.RECOVERED;
+        return dependedOn ? Outcome.RECOVERED : Outcome.NOT_PROVED;
     }
 
     private void run(CatchUpTrap trap, Result result) {
@@ -148,6 +151,7 @@ final class CatchUpRunner {
         } else {
             result.secondFault =
                     interrupter.interrupt(trap.fault(), trap.point().get(), behind.source());
+            behind = new Behind(interrupter.source(), behind.laggards());
         }
         // Only a wait for recovery shows whether the replica refuses its data after an error, which it may.
         if (hadError(trap, result) || (trap.point().isPresent() && result.secondFault.isEmpty())) {

@@ -17,6 +17,7 @@ final class CatchUpScript {
     private final ReplicaGroup group;
     private final Members members;
     private int mostHit;
+    private boolean hasLed;
 
     /** What the script does to the members of a group. */
     interface Members {
@@ -42,6 +43,9 @@ final class CatchUpScript {
         /** Reads the acknowledged writes from each member that is not away. */
         void read();
 
+        /** The members that are not away must serve, although the quorum has been away. */
+        void expectService();
+
         /** Brings all members back, waits for the recovery, reads and writes. */
         void settle();
     }
@@ -63,6 +67,11 @@ final class CatchUpScript {
     /** From now on, the script allows nothing that takes the quorum away. */
     void keepQuorum() {
         mostHit = Math.min(mostHit, group.spares());
+    }
+
+    /** Whether {@link #keepQuorum} has forbidden something. */
+    boolean keepsQuorum() {
+        return mostHit < group.mostHit();
     }
 
     /** A replica counts as hit until it has caught up. A quorum must take the writes that a second laggard misses. */
@@ -149,11 +158,18 @@ final class CatchUpScript {
         if (mostHit < group.members().size() && (canLetLead() || !members.away().isEmpty())) {
             members.settle();
         }
+        restartReplica();
+    }
+
+    void restartReplica() {
         members.kill(List.of(group.replica()));
         members.settle();
     }
 
-    /** Leaves the replica as the only member with the latest writes, so that it must lead and the others must copy from it. */
+    /**
+     * Leaves the replica as the only member with the latest writes, so that it must lead and the others must copy from it. Once that
+     * has worked, it must work after every catch-up.
+     */
     private void letLead() {
         members.kill(followersFirst().subList(0, group.spares() - members.away().size()));
         List<String> behind = List.copyOf(members.away());
@@ -161,6 +177,10 @@ final class CatchUpScript {
         List<String> current = followersFirst();
         members.kill(current.subList(Math.max(0, current.size() - group.spares()), current.size()));
         members.bringBack(behind);
+        if (hasLed) {
+            members.expectService();
+        }
         members.read();
+        hasLed = true;
     }
 }

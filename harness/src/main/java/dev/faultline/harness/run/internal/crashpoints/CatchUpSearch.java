@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +53,6 @@ public final class CatchUpSearch extends TrialSearch {
     private final List<CatchUpTrap> named;
     private final List<SecondFault> asked;
     private final CatchUpOrder order;
-    private final Set<Lag> observedAgain = new HashSet<>();
     private final List<LagPoints> observed = new CopyOnWriteArrayList<>();
 
     public CatchUpSearch(Parts run, ReplicaGroup group, ReplicaLinks links) {
@@ -96,6 +94,9 @@ public final class CatchUpSearch extends TrialSearch {
     @Override
     Ending explore() {
         runner.fatalLines.skipEarlier();
+        if (earlier.givesUpEarly()) {
+            faults.giveUpEarly();
+        }
         return named.isEmpty() ? search() : repeat();
     }
 
@@ -103,12 +104,16 @@ public final class CatchUpSearch extends TrialSearch {
         boolean relayed = links.areInUse();
         noteLimits(relayed);
         Optional<CatchUpRunner.Result> brief = observe(Lag.of(SHORT_LAG), Optional.empty());
+        observe(Lag.of(SHORT_LAG, Feature.LAGGARD), Optional.empty());
         brief.flatMap(result -> result.observation)
                 .ifPresent(seen -> forceFullCopy(
                         seen.calls().stream().flatMap(List::stream).toList(), relayed));
         observe(Lag.of(SHORT_LAG, Feature.ALONE), Optional.empty());
-        observe(Lag.of(SHORT_LAG, Feature.LAGGARD), Optional.empty());
         addPoints();
+        if (asked.stream().anyMatch(SecondFault::isAction)
+                && observed.stream().noneMatch(one -> one.lag().has(Feature.CUT))) {
+            leftOut.add("actions during a catch-up: they need a replica that lags because its connections are reset");
+        }
         Predicate<CatchUpTrap> allowed = trap -> runner.script.allows(trap.lag(), trap.fault())
                 && (relayed || !trap.fault().equals(SecondFault.RESET));
         while (true) {
@@ -120,9 +125,6 @@ public final class CatchUpSearch extends TrialSearch {
             }
             boolean reached = perform(next.get()).secondFault.isPresent();
             order.learn(next.get(), reached);
-            if (!reached && next.get().point().orElseThrow().message() > 0) {
-                observeAgain(next.get().lag());
-            }
             if (!mayGoOn()
                     && (hasInterrupted()
                             || nanosLeft() < -test.shape().timeLimit().toNanos())) {
@@ -220,25 +222,6 @@ public final class CatchUpSearch extends TrialSearch {
         observed.stream().filter(one -> !longOnes.contains(one)).forEach(order::add);
     }
 
-    /** A stray message in the first observation shifts the numbers of all later points, so a lag that misses one is observed once more. */
-    private void observeAgain(Lag lag) {
-        if (fits(lag) && observedAgain.add(lag)) {
-            CatchUpRunner.Result result = perform(CatchUpTrap.undisturbed(lag));
-            LagPoints first = observed.stream()
-                    .filter(one -> one.lag().equals(lag))
-                    .findFirst()
-                    .orElseThrow();
-            result.observation
-                    .map(seen -> first.again(seen, result.millis))
-                    .filter(later -> later.isFullCopy() == first.isFullCopy()
-                            && later.messages().size() < first.messages().size())
-                    .ifPresent(later -> {
-                        observed.set(observed.indexOf(first), later);
-                        order.add(later);
-                    });
-        }
-    }
-
     /** Whether a trial after this lag will probably end within the time limit. */
     private boolean fits(Lag lag) {
         return observed.stream().anyMatch(one -> one.lag().equals(lag) && one.millis() * 1_000_000 < nanosLeft());
@@ -246,7 +229,9 @@ public final class CatchUpSearch extends TrialSearch {
 
     private Ending repeat() {
         List<CatchUpTrap> possible = new ArrayList<>(named);
-        for (int turn = 0; !possible.isEmpty() && (turn < REPETITIONS_MIN || mayGoOn()); turn++) {
+        for (int turn = 0;
+                !possible.isEmpty() && (turn < REPETITIONS_MIN || (!earlier.givesUpEarly() && mayGoOn()));
+                turn++) {
             for (CatchUpTrap trap : List.copyOf(possible)) {
                 Optional<String> obstacle = obstacle(trap);
                 if (obstacle.isPresent()) {
@@ -267,7 +252,10 @@ public final class CatchUpSearch extends TrialSearch {
 
     private Optional<String> obstacle(CatchUpTrap trap) {
         if (!runner.script.allows(trap.lag(), trap.fault())) {
-            return Optional.of("hits more members at a time than the quorum, --targets or the data directory allow");
+            return Optional.of(
+                    runner.script.keepsQuorum()
+                            ? "takes the quorum away, and a bare quorum did not serve afterwards"
+                            : "hits more members at a time than the quorum, --targets or the data directory allow");
         }
         if (trap.fault().isAction() && !asked.contains(trap.fault())) {
             return Optional.of("has an action that --faults aims at other nodes");
@@ -299,6 +287,11 @@ public final class CatchUpSearch extends TrialSearch {
     @Override
     boolean reportsLoss() {
         return true;
+    }
+
+    @Override
+    boolean needsFinalReads() {
+        return !earlier.givesUpEarly();
     }
 
     /** Damage can show one trial late. */

@@ -76,6 +76,7 @@ final class ReadBack {
             lastError = String.valueOf(completion.error());
             lost |= completion.is(FailureKind.UNREADABLE_DATA);
         } else if (log.showsLoss(read, invocation.nanos(), completion.value())) {
+            answers++;
             firstStaleAt = Math.min(firstStaleAt, now);
             lost |= now - firstStaleAt >= staleNanos;
         } else {
@@ -90,6 +91,7 @@ final class ReadBack {
     /**
      * How far the reads have come.
      *
+     * @param answers includes those that lack a write, so that the wait for that write decides and not the wait for service
      * @param bySome whether each read was answered, and the nodes that have not answered them all are failing
      * @param byAll whether every node has answered every read
      */

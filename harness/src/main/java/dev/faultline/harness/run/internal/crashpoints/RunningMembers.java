@@ -242,6 +242,11 @@ final class RunningMembers implements CatchUpScript.Members {
     }
 
     @Override
+    public void expectService() {
+        lostQuorum = false;
+    }
+
+    @Override
     public void settle() {
         bringBack(away());
         lostQuorum = false;

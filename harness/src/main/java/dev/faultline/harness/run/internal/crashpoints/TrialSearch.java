@@ -121,6 +121,11 @@ public abstract sealed class TrialSearch permits CrashPointSearch, CatchUpSearch
         return false;
     }
 
+    /** False if only the way in which the trials end is of interest. */
+    boolean needsFinalReads() {
+        return true;
+    }
+
     /** The values of {@code --trap} that may repeat the failure of the latest trial. */
     abstract List<String> suspects();
 
@@ -156,10 +161,11 @@ public abstract sealed class TrialSearch permits CrashPointSearch, CatchUpSearch
             if (invocation.thread() == Context.FAULTS && invocation.function().equals("recover")) {
                 // The earlier trials were read back, and a node that is down answers no reads.
                 FaultsRecord.Recovery recovery = search.faults.record().recovery();
-                search.unreadable = search.test.workload() instanceof ReadsBack
-                        && (search.ending == Ending.DAMAGE || search.ending == Ending.REFUSAL)
-                        && recovery != null
-                        && recovery.recoveredAt() == null;
+                search.unreadable = !search.needsFinalReads()
+                        || (search.test.workload() instanceof ReadsBack
+                                && (search.ending == Ending.DAMAGE || search.ending == Ending.REFUSAL)
+                                && recovery != null
+                                && recovery.recoveredAt() == null);
             }
             search.finallyRead |= search.load.isIdle()
                     && invocation.thread() != Context.FAULTS

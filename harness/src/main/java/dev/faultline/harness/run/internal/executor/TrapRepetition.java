@@ -8,6 +8,7 @@ import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Earlier;
 import dev.faultline.harness.store.internal.LaunchRecord;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -72,6 +73,7 @@ record TrapRepetition(Test test, Provider provider, Progress progress, Clock clo
         try {
             Files.createDirectories(folder.path());
             prepare.accept(folder);
+            executor.runner().sweepAfter(Earlier.REPETITION);
             executor.runner().run();
             return result.apply(folder);
         } catch (IOException | RuntimeException e) {

@@ -56,17 +56,19 @@ class CatchUpOrderTest {
     }
 
     @Test
-    void a_message_has_two_points_and_the_calls_after_it_are_counted_anew() {
-        assertThat(COPY.record().points())
+    void a_message_has_two_points_and_only_a_call_that_came_before_it_is_counted_anew() {
+        LagPoints copy = longLag(START, seen("first-write copy", 1), seen("write copy", 3), seen("sync log", 1));
+
+        assertThat(copy.record().points())
                 .containsExactly(
                         "create lock 1",
                         "sync log 1",
                         "middle of message 1",
                         "end of message 1",
-                        "first-write copy 1 after message 1",
-                        "write copy 2 after message 1",
-                        "write copy 4 after message 1",
-                        "rename db 1 after message 1");
+                        "first-write copy 1",
+                        "write copy 2",
+                        "write copy 4",
+                        "sync log 1 after message 1");
     }
 
     @Test
@@ -103,8 +105,8 @@ class CatchUpOrderTest {
         assertThat(first)
                 .map(CatchUpTrap::text)
                 .contains(
-                        "kill rename db 1 after message 1 during catch-up-600",
-                        "kill first-write copy 1 after message 1 during catch-up-600",
+                        "kill rename db 1 during catch-up-600",
+                        "kill first-write copy 1 during catch-up-600",
                         "kill-both create lock 1 during catch-up-20+alone");
         assertThat(first)
                 .filteredOn(trap -> trap.point().orElseThrow() instanceof CatchUpPoint.InMessage)
@@ -123,16 +125,44 @@ class CatchUpOrderTest {
     }
 
     @Test
-    void a_later_observation_replaces_the_points_of_its_lag() {
-        CatchUpOrder order = order(List.of(SecondFault.KILL), Set.of(), COPY);
-        LagPoints later = COPY.again(new Observation(List.of(List.of(seen("rename db", 1))), List.of()), 1);
+    void both_sides_of_a_rename_come_first_and_its_temporary_file_last() {
+        List<Seen> calls = Stream.of(
+                        "create epoch.new",
+                        "sync epoch.new",
+                        "rename epoch",
+                        "create log",
+                        "first-write log",
+                        "sync log")
+                .map(point -> seen(point, 1))
+                .toList();
+        LagPoints lag = LagPoints.of(Lag.of(20), new Observation(List.of(calls), List.of()), Optional.empty(), 1);
 
-        order.add(later);
+        List<String> points = all(order(List.of(SecondFault.KILL), Set.of(), lag), true).stream()
+                .map(trap -> trap.point().orElseThrow().text())
+                .toList();
 
-        assertThat(later.isFullCopy()).isTrue();
-        assertThat(COPY.again(new Observation(List.of(START), List.of()), 1).isFullCopy())
-                .isFalse();
-        assertThat(all(order, true)).map(CatchUpTrap::text).containsExactly("kill rename db 1 during catch-up-600");
+        assertThat(points.subList(0, 2)).containsExactlyInAnyOrder("rename epoch 1", "create log 1");
+        assertThat(points.subList(2, 4)).containsExactly("first-write log 1", "sync log 1");
+        assertThat(points.subList(4, 6)).containsExactlyInAnyOrder("create epoch.new 1", "sync epoch.new 1");
+    }
+
+    @Test
+    void an_action_needs_a_replica_that_keeps_running() {
+        LagPoints running = withoutMessages(Lag.of(20, Feature.CUT));
+
+        assertThat(all(order(List.of(new SecondFault("defragment")), Set.of(), SHORT, running), true))
+                .map(CatchUpTrap::lag)
+                .containsExactly(running.lag(), running.lag());
+    }
+
+    @Test
+    void the_lag_that_an_earlier_search_has_tried_least_comes_first() {
+        LagPoints laggard = withoutMessages(Lag.of(20, Feature.LAGGARD));
+        Set<String> tried = Set.of("kill sync other 1 during catch-up-20+alone");
+
+        assertThat(order(List.of(SecondFault.KILL), tried, ALONE, laggard).next(any -> true))
+                .map(CatchUpTrap::lag)
+                .contains(laggard.lag());
     }
 
     @Test

@@ -110,6 +110,11 @@ class CatchUpScriptTest {
         }
 
         @Override
+        public void expectService() {
+            steps.add("expect");
+        }
+
+        @Override
         public void settle() {
             away.clear();
             serve("settle");
@@ -136,6 +141,17 @@ class CatchUpScriptTest {
         assertThat(String.join(", ", five.steps))
                 .isEqualTo("kill n3, write 12, kill n1, write 20, back n1, read, write 12,"
                         + " kill n4, write 12, kill n5 n2, back n3 n4, read, kill n1, settle");
+    }
+
+    @Test
+    void a_replica_that_has_led_once_must_lead_after_every_later_catch_up() {
+        Recorded three = new Recorded(3, 3);
+
+        three.perform(Lag.of(20), SecondFault.NONE);
+        assertThat(three.steps).doesNotContain("expect");
+        three.perform(Lag.of(20), SecondFault.KILL);
+
+        assertThat(three.steps).endsWith("kill n2", "back n3", "expect", "read", "kill n1", "settle");
     }
 
     @Test

@@ -82,6 +82,14 @@ class ReadBackTest {
     }
 
     @Test
+    void a_node_that_answers_without_a_write_is_still_serving() {
+        ReadBack reads = new ReadBack(log(false), Set.of(READ), 1, Duration.ofSeconds(5));
+
+        assertThat(answer(reads, 0, 1, Completion.ok(List.of(1))).answers()).isEqualTo(1);
+        assertThat(answer(reads, 0, 2, Completion.fail(null, "down")).answers()).isEqualTo(1);
+    }
+
+    @Test
     void an_error_is_no_read() {
         ReadBack reads = new ReadBack(log(true), Set.of(READ), 2, Duration.ZERO);
         answer(reads, 0, 1, Completion.fail(null, "down"));

@@ -29,6 +29,7 @@ import dev.faultline.hunt.internal.Findings;
 import dev.faultline.hunt.internal.Hunt;
 import dev.faultline.hunt.internal.HuntScope;
 import dev.faultline.hunt.internal.ResumedHunt;
+import dev.faultline.hunt.internal.WorkloadChoice;
 import dev.faultline.kubernetes.internal.cluster.KubernetesProviderSource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,8 +91,7 @@ public final class HuntCommand implements Callable<Integer> {
             names = "--budget",
             defaultValue = "30m",
             paramLabel = "TIME",
-            description = "How long to hunt. After this time, no further round starts its clients. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "How long to hunt. A finding is confirmed beyond this time. Default: ${DEFAULT-VALUE}.")
     String budget = "30m";
 
     @Option(
@@ -312,9 +312,12 @@ public final class HuntCommand implements Callable<Integer> {
         Duration shrinking =
                 Amounts.duration("--shrink-time", shrinkTime != null ? shrinkTime : simulated ? "60s" : "5m");
         StatedGuarantees stated = UserDefinedSystems.guarantees(system, source, env);
-        HuntScope scope = scope(resolved, source, stated);
         Findings findings = new Findings(known(stated), named == null ? List.of() : mutedBy(named));
         Seed chosen = seed == null ? Seed.fresh() : new Seed(seed);
+        HuntScope scope = scope(resolved, source, stated);
+        if (listOr(workloads, stated.workloads()).isEmpty()) {
+            scope = WorkloadChoice.fitting(scope, limits.budget(), chosen);
+        }
         HuntTestResolver tests = new HuntTestResolver(() -> commonOptions(source), source, results.writable());
         Test sample = scope.sample(tests, chosen); // rejects what all rounds would reject
         LaunchRecord launch = launch(typed, named, resolved, chosen, ResumedHunt.NONE);
