@@ -18,8 +18,14 @@ final class ShortResult {
     private static final int LINES_MAX = 12;
     private static final int ERROR_LISTS_MAX = 3;
     private static final int FINDING_CLAUSES_MAX = 20;
+    private static final int UNJUDGED_CLAUSES_MAX = 3;
     private static final int WORDS_MAX = 40;
     private static final int CHARS_MAX = 280;
+
+    /** A sentence that must stay whole exceeds this only if it quotes a huge value. */
+    private static final int WHOLE_CHARS_MAX = 700;
+
+    private static final String CUT = "…";
 
     private enum Priority {
         VERDICT,
@@ -47,6 +53,7 @@ final class ShortResult {
             default -> result.unknown(verdict, diagnosis);
         }
         result.findings(verdict);
+        result.unjudgedTrials(verdict);
         result.add(Priority.LOW, VerdictDetailLines.claims(verdict).stream());
         result.add(
                 Priority.HIGH,
@@ -68,10 +75,10 @@ final class ShortResult {
                         .map(Clause::printed)
                         .toList()
                 : List.of(verdict.sentence());
-        add(Priority.VERDICT, Stream.of("VALID  " + clauses.get(0)));
+        addWhole(Priority.VERDICT, "VALID  " + clauses.get(0));
         add(Priority.HIGH, clauses.stream().skip(1));
         List<Clause> story = verdict.clauses(Role::isInStory).stream()
-                .filter(clause -> !isFinding(clause))
+                .filter(clause -> !hasOwnLines(clause))
                 .toList();
         List<Clause> errors = story.stream()
                 .filter(clause -> clause.topic().startsWith(VerdictDetailLines.ERROR_REPLIES))
@@ -87,7 +94,7 @@ final class ShortResult {
     }
 
     private void invalid(VerdictRecord verdict, Diagnosis diagnosis) {
-        add(Priority.VERDICT, Stream.of("INVALID  " + diagnosis.headline()));
+        addWhole(Priority.VERDICT, "INVALID  " + wholeHeadline(verdict, diagnosis));
         if (verdict.clauses(Role.SETTING::equals).stream().anyMatch(ShortResult::isFinding)
                 && verdict.findings().stream()
                                 .filter(found -> found.kind() == VerdictKind.INVALID)
@@ -118,6 +125,41 @@ final class ShortResult {
                             .map(Symptoms::quoted)
                             .collect(Collectors.joining(", ", "symptoms: ", ""))));
         }
+    }
+
+    /** The report's heading has room only for the beginning of a checker's long sentence. */
+    private static String wholeHeadline(VerdictRecord verdict, Diagnosis diagnosis) {
+        String headline = diagnosis.headline();
+        if (!headline.endsWith(CUT)) {
+            return headline;
+        }
+        int kept = headline.length() - CUT.length();
+        return verdict.clauses(Role::isInSentence).stream()
+                .map(Clause::text)
+                .filter(sentence -> sentence.regionMatches(true, 0, headline, 0, kept))
+                .findFirst()
+                .map(sentence ->
+                        headline.substring(0, kept) + sentence.substring(kept) + (sentence.endsWith(".") ? "" : "."))
+                .orElse(headline);
+    }
+
+    private static boolean hasOwnLines(Clause clause) {
+        return isFinding(clause) || isOfUnjudgedTrials(clause);
+    }
+
+    private static boolean isOfUnjudgedTrials(Clause clause) {
+        return clause.topic().startsWith(VerdictDetailLines.UNJUDGED_TRIALS);
+    }
+
+    /** These are gaps under any verdict, and each ends with its remedy. */
+    private void unjudgedTrials(VerdictRecord verdict) {
+        int before = lineCount();
+        List<Clause> clauses = verdict.clauses(Role::isInStory).stream()
+                .filter(ShortResult::isOfUnjudgedTrials)
+                .toList();
+        clauses.stream().limit(UNJUDGED_CLAUSES_MAX).forEach(clause -> addWhole(Priority.HIGH, clause.printed()));
+        shortened |= clauses.size() > UNJUDGED_CLAUSES_MAX;
+        linesMax += lineCount() - before;
     }
 
     private static boolean isFinding(Clause clause) {
@@ -153,13 +195,13 @@ final class ShortResult {
     }
 
     private void unknown(VerdictRecord verdict, Diagnosis diagnosis) {
-        add(Priority.VERDICT, Stream.of("UNKNOWN  " + diagnosis.headline()));
+        addWhole(Priority.VERDICT, "UNKNOWN  " + diagnosis.headline());
         add(Priority.HIGH, diagnosis.numbered(Diagnosis.Item::title).limit(1));
         add(Priority.MEDIUM, diagnosis.numbered(Diagnosis.Item::title).skip(1));
         add(
                 Priority.LOW,
                 verdict.clauses(Role::isInStory).stream()
-                        .filter(clause -> !isFinding(clause))
+                        .filter(clause -> !hasOwnLines(clause))
                         .map(Clause::printed));
     }
 
@@ -168,17 +210,26 @@ final class ShortResult {
     }
 
     private void add(Priority priority, Stream<String> sentences) {
-        sentences.map(sentence -> sentence.replace('\n', ' ')).forEach(sentence -> {
-            String text = sentence;
-            if (isLong(text)) {
-                text = Stream.of(text.substring(0, Math.min(CHARS_MAX, text.length()))
-                                .split(" "))
-                        .limit(WORDS_MAX)
-                        .collect(Collectors.joining(" ", "", "…"));
-                shortened = true;
-            }
-            parts.add(new Part(console.wrapped(priority == Priority.VERDICT ? text : "  " + text), priority));
-        });
+        sentences
+                .map(sentence -> sentence.replace('\n', ' '))
+                .forEach(text -> addLine(priority, isLong(text) ? cut(text) : text));
+    }
+
+    /** Wraps a long sentence instead of cutting it. */
+    private void addWhole(Priority priority, String sentence) {
+        String text = sentence.replace('\n', ' ');
+        addLine(priority, text.length() > WHOLE_CHARS_MAX ? cut(text) : text);
+    }
+
+    private void addLine(Priority priority, String text) {
+        parts.add(new Part(console.wrapped(priority == Priority.VERDICT ? text : "  " + text), priority));
+    }
+
+    private String cut(String text) {
+        shortened = true;
+        return Stream.of(text.substring(0, Math.min(CHARS_MAX, text.length())).split(" "))
+                .limit(WORDS_MAX)
+                .collect(Collectors.joining(" ", "", CUT));
     }
 
     private int lineCount() {

@@ -2,24 +2,77 @@ package dev.faultline.harness.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.checkers.explain.internal.PictureSelector;
 import dev.faultline.harness.store.Clause;
 import dev.faultline.harness.store.Clause.Role;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.Diagnosis;
+import dev.faultline.harness.store.internal.VerdictDetailLines;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShortResultTest {
     private static List<String> lines(String verdict, Clause... clauses) {
+        return lines(verdict, "It broke.", clauses);
+    }
+
+    private static List<String> lines(String verdict, String headline, Clause... clauses) {
         return ShortResult.lines(
                 new Console(new PrintStream(OutputStream.nullOutputStream()), false),
                 VerdictRecord.of(
                         verdict, List.of(clauses), List.of(), List.of(), Map.of(), 0, List.of(), List.of(), null, null),
-                new Diagnosis("It broke.", List.of(), List.of(), null, Map.of(), null, Map.of(), null));
+                new Diagnosis(headline, List.of(), List.of(), null, Map.of(), null, Map.of(), null));
+    }
+
+    private static String text(List<String> lines) {
+        return String.join(" ", lines).replaceAll(" +", " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"valid", "invalid", "unknown"})
+    void a_long_headline_is_printed_to_its_end(String verdict) {
+        String sentence = "It " + "went on and ".repeat(30) + "ended.";
+
+        assertThat(text(lines(verdict, sentence, Role.REASON.clause("reason", sentence))))
+                .startsWith(verdict.toUpperCase(Locale.ROOT) + " " + sentence);
+    }
+
+    @Test
+    void a_headline_that_the_report_has_cut_is_completed() {
+        String rest = "went on and ".repeat(30) + "ended";
+
+        assertThat(text(lines(
+                        "invalid",
+                        PictureSelector.headline("it " + rest),
+                        Role.REASON.clause("violation", "it " + rest))))
+                .isEqualTo("INVALID It " + rest + ".");
+    }
+
+    @Test
+    void a_headline_with_a_huge_value_is_still_cut() {
+        assertThat(text(lines("invalid", "It read " + "1 ".repeat(5_000), Role.REASON.clause("violation", "it broke"))))
+                .hasSizeLessThan(300)
+                .endsWith("1… The report has the rest.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"valid", "invalid", "unknown"})
+    void unjudged_trials_keep_their_reason_and_their_remedy_in_a_full_result(String verdict) {
+        String unjudged =
+                "2 trials could not be judged in step 4, because " + "of this and ".repeat(15) + "that; add a read";
+        List<Clause> clauses = new ArrayList<>(List.of(Role.REASON.clause("reason", "it ended")));
+        clauses.addAll(Collections.nCopies(12, Role.REMARK.clause("other", "something else")));
+        clauses.add(Role.REMARK.clause(VerdictDetailLines.UNJUDGED_TRIALS + " in step 4", unjudged));
+
+        assertThat(text(lines(verdict, clauses.toArray(Clause[]::new)))).containsOnlyOnce(unjudged);
     }
 
     @Test

@@ -113,7 +113,9 @@ public final class JourneyAnalysis {
         }
     }
 
+    /** Those of a write without any judged trial come first, because they make the run UNKNOWN. */
     public List<UnjudgedTrials> unjudgedTrials() {
+        List<Step> neverJudged = unjudgedSubjects();
         List<TrialAssessment> unjudged = trials(State.UNJUDGED);
         return unjudged.stream()
                 .map(one -> new UnjudgedTrials(
@@ -125,6 +127,7 @@ public final class JourneyAnalysis {
                                                 && other.reason().equals(one.reason()))
                                 .count()))
                 .distinct()
+                .sorted(Comparator.comparing((UnjudgedTrials some) -> !neverJudged.contains(some.subject())))
                 .toList();
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  *
  * @param position that of the first wrong reply, or of the step that keeps the trial from being judged; otherwise 0
  * @param differences those of the first wrong reply, the clearest first
- * @param reason why the trial cannot be judged; otherwise empty
+ * @param reason why the trial cannot be judged, and what the user can do; otherwise empty
  */
 public record TrialAssessment(
         JourneyReplay trial, State state, int position, List<Difference> differences, String reason) {
@@ -65,7 +65,11 @@ public record TrialAssessment(
                 return differences.values().stream()
                         .min(Comparator.comparing(List::size))
                         .map(fewest -> differing(trial, oracle, decisive, fewest))
-                        .orElseGet(() -> unjudged(trial, position, "no healthy journey got as far"));
+                        .orElseGet(() -> unjudged(
+                                trial,
+                                position,
+                                "no healthy journey got as far",
+                                "read their replies in the report's operations"));
             }
         }
         return unsendable == 0
@@ -116,13 +120,21 @@ public record TrialAssessment(
                     && !trial.isAcknowledged(position)
                     && wrong.reply().isAnswered();
             if (mayBeOverdone || mayBeDone) {
-                return unjudged(trial, position, write.name() + " had to be repeated after a further error");
+                return unjudged(
+                        trial,
+                        position,
+                        write.name() + " had to be repeated after a further error",
+                        "look for that error in the logs, and try the step again with the option step="
+                                + trial.subject());
             }
             if ((isSubject || write.number() == position)
                     && !trial.isAcknowledged(write.number())
                     && trial.lacksForm(write)) {
                 return unjudged(
-                        trial, position, "the form of " + write.name() + " could not be loaded after a new login");
+                        trial,
+                        position,
+                        "the form of " + write.name() + " could not be loaded after a new login",
+                        "check that each step of the login has login: true");
             }
         }
         return new TrialAssessment(
@@ -140,15 +152,16 @@ public record TrialAssessment(
                     trial,
                     unsendable,
                     outline.at(unsendable).name() + " was "
-                            + failed.get(failed.size() - 1).reply().problem());
+                            + failed.get(failed.size() - 1).reply().problem(),
+                    "read the reply that lacks this value in the report's operations, and check its capture");
         } else if (last.reply().isAnswered() && trial.failedLookup().isEmpty()) {
             return unjudged(
                     trial,
                     unsendable,
                     "the reply with {" + String.join("}, {", subject.captures())
                             + "} was lost, and the repeated request got "
-                            + last.reply().signature().text()
-                            + "; a read that shows this value without needing it would settle that");
+                            + last.reply().signature().text(),
+                    "add a read that shows this value without needing it, such as a list");
         }
         return new TrialAssessment(
                 trial,
@@ -164,8 +177,8 @@ public record TrialAssessment(
                 "");
     }
 
-    private static TrialAssessment unjudged(JourneyReplay trial, int position, String reason) {
-        return new TrialAssessment(trial, State.UNJUDGED, position, List.of(), reason);
+    private static TrialAssessment unjudged(JourneyReplay trial, int position, String reason, String remedy) {
+        return new TrialAssessment(trial, State.UNJUDGED, position, List.of(), reason + "; " + remedy);
     }
 
     /** Whether a reply differs from the healthy one. */

@@ -183,6 +183,24 @@ class JourneyCheckerTest {
     }
 
     @Test
+    void a_trial_that_cannot_be_judged_says_why_and_what_to_do() {
+        ModelRun run = begun(Label.SHOWN);
+        run.begin(Role.TRIAL, ADD)
+                .loseReply()
+                .loseReply()
+                .done(2)
+                .step(ADD)
+                .trap(KILL)
+                .finish();
+
+        assertThat(JourneyAnalysis.of(run.history()).orElseThrow().unjudgedTrials())
+                .map(JourneyAnalysis.UnjudgedTrials::sentence)
+                .containsExactly(
+                        "1 trial could not be judged in step 2, because step 2 had to be repeated after a further error;"
+                                + " look for that error in the logs, and try the step again with the option step=2");
+    }
+
+    @Test
     void two_racing_copies_that_both_succeed_are_only_a_warning_and_only_if_a_second_copy_is_refused() {
         ModelRun run = begun(Label.SHOWN);
         for (int write : List.of(ADD, LABEL)) {

@@ -17,6 +17,9 @@ public final class VerdictDetailLines {
     /** How the topic of a clause begins that states one of several findings, its test, or a warning. */
     public static final String FINDING = "finding";
 
+    /** How the topic of a clause begins that says why some trials of a journey could not be judged, and what to do. */
+    public static final String UNJUDGED_TRIALS = "unjudged trials";
+
     private VerdictDetailLines() {}
 
     /** What points to the cause: the clues of an invalid run, or the group of an unknown one's first cause. */

@@ -72,7 +72,9 @@ final class JourneyRules {
         }
         for (UnjudgedTrials trials : analysis.unjudgedTrials()) {
             results.add(new RuleResult.Remark(
-                    "unjudged trials in " + trials.subject().name(), TerminalSanitizer.line(trials.sentence())));
+                    VerdictDetailLines.UNJUDGED_TRIALS + " in "
+                            + trials.subject().name(),
+                    TerminalSanitizer.line(trials.sentence())));
         }
         return results;
     }
