@@ -3,9 +3,13 @@ package dev.faultline.harness.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.faultline.harness.internal.JsonMappers;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.ReportInput;
+import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -244,6 +248,23 @@ class ReportTest {
         assertThat(Command.withSchedule("./faultline run --seed 1", "1.json")).isEmpty();
         assertThat(Command.withSchedule("mvn test -Dtest=A --faults kill", "1.json"))
                 .isEmpty();
+    }
+
+    @Test
+    void the_schedule_of_a_search_states_the_flags_that_its_trap_implied() throws Exception {
+        ObjectMapper mapper = JsonMappers.forStoredFiles().build();
+        ObjectNode search = mapper.valueToTree(SyntheticRun.valid().test());
+        search.put("command", "./faultline run --trap 'kill everywhere' --seed 1").put("safetyOnly", true);
+        search.putObject("settings").putArray("--rapid").add("true");
+
+        ParsedPage page = ParsedPage.of(Page.render(SyntheticRun.with(SyntheticRun.valid(), mapper.treeToValue(search, TestRecord.class))));
+
+        assertThat(page.elements("code"))
+                .map(code -> code.getTextContent())
+                .filteredOn(command -> command.contains("--schedule"))
+                .singleElement()
+                .asString()
+                .contains("--safety-only --rapid");
     }
 
     @Test

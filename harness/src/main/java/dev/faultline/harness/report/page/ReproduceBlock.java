@@ -28,6 +28,14 @@ record ReproduceBlock(ReportInput run) {
         return launch.without("--time-limit").with("--time-limit", Long.toString(seconds));
     }
 
+    /** A launch leaves out the flags that its traps imply, but a schedule replaces the traps. */
+    private LaunchRecord withFlagsOfTraps(LaunchRecord launch) {
+        boolean rapid = run.test().settings().containsKey("--rapid");
+        return launch.has("--trap") && rapid && run.test().safetyOnly()
+                ? launch.withFlag("--safety-only").withFlag("--rapid")
+                : launch;
+    }
+
     void draw(Html html) {
         boolean simulated = run.simulated();
         html.open("section", "id", "reproduce").leaf("h2", "Reproduce this run");
@@ -43,7 +51,7 @@ record ReproduceBlock(ReportInput run) {
         boolean scheduled = !CallPointsRecord.isIn(new RunFolder(Path.of(run.path())));
         if (!simulated && scheduled) {
             // The seed does not decide the leader, so a fault that targets the leader may hit another node.
-            Command.withSchedule(withTimeForEveryFault(launch), run.path() + "/schedule.json")
+            Command.withSchedule(withFlagsOfTraps(withTimeForEveryFault(launch)), run.path() + "/schedule.json")
                     .ifPresent(c -> command(html, "Inject the same faults into the same nodes", c));
         }
         if (has("replay.json")) {

@@ -204,6 +204,11 @@ public record LaunchRecord(
         return placed(Option.of(option, value), option);
     }
 
+    /** A copy that has this flag once. */
+    public LaunchRecord withFlag(String flag) {
+        return placed(new Option(flag, null, false), flag);
+    }
+
     /** A copy with this rate, which precedes the seed. */
     public LaunchRecord withRate(String rate) {
         return without(RATE).placed(Option.of(RATE, rate), SEED);

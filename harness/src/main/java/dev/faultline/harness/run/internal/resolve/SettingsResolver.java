@@ -4,7 +4,6 @@ import dev.faultline.checkers.internal.SettingException;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.fault.internal.call.CallTrap;
-import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.objective.Objective;
@@ -47,14 +46,10 @@ public record SettingsResolver(
         boolean eachFaultOnce) {
 
     public SettingsResolver {
-        settings = settings.orElse(statedBy(system, settings));
-        boolean atCalls = CallTrap.areIn(settings.get(Setting.TRAP));
-        if (atCalls) {
+        settings = settings.orElse(statedBy(system, settings)).withFlagsOfTraps();
+        if (CallTrap.areIn(settings.get(Setting.TRAP))) {
             // An operation must outlast the hold of its message.
             settings = settings.orElse(TestSettings.DEFAULTS.with(Setting.OP_TIMEOUT, Duration.ofSeconds(10)));
-        }
-        if (atCalls || ProvokedTrap.areIn(settings.get(Setting.TRAP))) {
-            settings = settings.with(Setting.RAPID, true).with(Setting.SAFETY_ONLY, true);
         }
     }
 
@@ -165,8 +160,8 @@ public record SettingsResolver(
         boolean defaultCount = mayMeasure
                 ? !settings.has(Setting.CONCURRENCY)
                 : defaultClients().isDefault() && concurrency().equals(DefaultClientCount.DEFAULT);
-        TestSettings all = settings.with(
-                        Setting.NODES, nodes() == system.nodes().preset() ? null : nodes())
+        TestSettings all = settings.withoutFlagsOfTraps()
+                .with(Setting.NODES, nodes() == system.nodes().preset() ? null : nodes())
                 .with(Setting.CONCURRENCY, defaultCount ? null : concurrency())
                 .with(Setting.OPTIONS, new SecretOptions(system).inCommand(settings.get(Setting.OPTIONS)));
         return all.without(Setting.all().stream()

@@ -1,5 +1,7 @@
 package dev.faultline.harness.run.internal.settings;
 
+import dev.faultline.harness.fault.internal.call.CallTrap;
+import dev.faultline.harness.fault.internal.trap.ProvokedTrap;
 import dev.faultline.harness.generator.Pacing;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.system.Monitoring;
@@ -92,7 +94,23 @@ public final class TestSettings {
 
     /** A copy that injects exactly the faults in this file, instead of random ones. */
     public TestSettings withOnlySchedule(Path file) {
-        return without(Setting.OF_RANDOM_FAULTS.toArray(Setting<?>[]::new)).with(Setting.SCHEDULE, file);
+        return withFlagsOfTraps()
+                .without(Setting.OF_RANDOM_FAULTS.toArray(Setting<?>[]::new))
+                .with(Setting.SCHEDULE, file);
+    }
+
+    /** A copy with the flags that its traps imply. */
+    public TestSettings withFlagsOfTraps() {
+        return trapsImplyFlags() ? with(Setting.RAPID, true).with(Setting.SAFETY_ONLY, true) : this;
+    }
+
+    /** A copy without those flags, which describes the same test. */
+    public TestSettings withoutFlagsOfTraps() {
+        return trapsImplyFlags() ? without(Setting.RAPID, Setting.SAFETY_ONLY) : this;
+    }
+
+    private boolean trapsImplyFlags() {
+        return CallTrap.areIn(get(Setting.TRAP)) || ProvokedTrap.areIn(get(Setting.TRAP));
     }
 
     /** A copy with these five settings of Prometheus. */
