@@ -81,6 +81,10 @@ class RecurringJobTest {
         ChaosRun run = runWithRetries(RecurringJob.atMostOnce(PERIOD), "invalid");
 
         assertThat(run).because("on a, and again on b");
+        assertThat(run.explained())
+                .contains(
+                        "1. The job: ran on a for the period that began at 1970", "ran again on b for the same period")
+                .doesNotContain("[[");
         assertThat(run.history().operations())
                 .allMatch(call -> call.invokedAt() < ofSeconds(50).toNanos());
     }

@@ -26,6 +26,12 @@ import java.util.TreeMap;
  * @param crashedMayRepeat whether a period may have further runs after a crashed one
  */
 public record OncePerPeriod(boolean crashedMayRepeat) implements FindingChecker, TellsVacuity {
+    /** The name of the workload whose histories this checks. */
+    public static final String WORKLOAD = "recurring-job";
+
+    private static final int PERIODS_LISTED = 3;
+    private static final int RUNS_LISTED = 5;
+
     /** @param seenBy the first operation that showed the run */
     private record Run(JobEvent latest, Operation seenBy) {}
 
@@ -57,7 +63,7 @@ public record OncePerPeriod(boolean crashedMayRepeat) implements FindingChecker,
             details.put("periods", latestOfPeriod.size());
             details.put("runs", runs.size());
             details.put("unfinished runs", runs.size() - finished(runs));
-            Verdict verdict = repeats.isEmpty() ? Verdict.valid() : Verdict.invalid(witness(repeats));
+            Verdict verdict = repeats.isEmpty() ? Verdict.valid() : Verdict.invalid(witness(repeats, runs));
             return new Finding(name(), verdict, details);
         });
     }
@@ -87,15 +93,35 @@ public record OncePerPeriod(boolean crashedMayRepeat) implements FindingChecker,
         return runs.values();
     }
 
-    private Witness witness(List<Repeat> repeats) {
+    /** Says which instances ran the job for this period, in the order in which they began. */
+    private static String describe(String period, Collection<Run> runs) {
+        List<String> each = runs.stream()
+                .map(Run::latest)
+                .filter(run -> run.period().equals(period))
+                .map(run -> "on " + run.instance() + (run.finished() ? " (finished)" : " (not seen to finish)"))
+                .toList();
+        return String.format(
+                Locale.ROOT,
+                "the period that began at %s had %,d runs: %s%s",
+                period,
+                each.size(),
+                String.join(", then ", each.subList(0, Math.min(RUNS_LISTED, each.size()))),
+                each.size() > RUNS_LISTED ? ", and more" : "");
+    }
+
+    private static Witness witness(List<Repeat> repeats, Collection<Run> runs) {
         Repeat first = repeats.get(0);
         JobEvent earlier = first.earlier.latest;
         JobEvent later = first.later.latest;
         List<String> story = new ArrayList<>();
-        story.add(
-                earlier.finished()
-                        ? "the first of the two runs finished"
-                        : "the first of the two runs was not seen to finish, but the test lets no crashed run repeat");
+        repeats.stream()
+                .map(repeat -> repeat.later.latest.period())
+                .distinct()
+                .limit(PERIODS_LISTED)
+                .forEach(period -> story.add(describe(period, runs)));
+        if (!earlier.finished()) {
+            story.add("the test lets no run repeat, not even one that crashed");
+        }
         if (repeats.size() > 1) {
             story.add(String.format(Locale.ROOT, "%,d runs in all repeated a period", repeats.size()));
         }
@@ -103,7 +129,9 @@ public record OncePerPeriod(boolean crashedMayRepeat) implements FindingChecker,
                 "the job ran twice for the period that began at " + earlier.period() + ": on " + earlier.instance()
                         + ", and again on " + later.instance(),
                 story,
-                Cited.context(first.earlier.seenBy, "saw the first run"),
-                Cited.culprit(first.later.seenBy, "saw the second run"));
+                Cited.context(
+                        first.earlier.seenBy,
+                        "ran on " + earlier.instance() + " for the period that began at " + earlier.period()),
+                Cited.culprit(first.later.seenBy, "ran again on " + later.instance() + " for the same period"));
     }
 }

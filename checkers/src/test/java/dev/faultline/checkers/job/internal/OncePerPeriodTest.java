@@ -66,6 +66,18 @@ class OncePerPeriodTest {
                 .isEqualTo("the job ran twice for the period that began at a: on instance-0, and again on instance-2");
     }
 
+    @Test
+    void the_story_lists_the_runs_of_each_repeated_period() {
+        Invalid found = (Invalid) new OncePerPeriod(true).check(watching(eventsOf("AbAaCC")));
+
+        assertThat(found.witness().story())
+                .containsExactly(
+                        "the period that began at a had 3 runs: on instance-0 (finished), then on instance-2 (finished),"
+                                + " then on instance-3 (not seen to finish)",
+                        "the period that began at c had 2 runs: on instance-4 (finished), then on instance-5 (finished)",
+                        "3 runs in all repeated a period");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void it_agrees_with_brute_force_on_any_part_of_the_events_in_any_order(boolean mayRepeat) {

@@ -6,6 +6,7 @@ import dev.faultline.checkers.explain.internal.PictureTextFormat;
 import dev.faultline.checkers.explain.internal.ViolationContext;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Outcome;
+import dev.faultline.checkers.job.internal.OncePerPeriod;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.ReportInput;
@@ -67,7 +68,12 @@ final class ViolationContextBuilder {
                 call.invokedAt(),
                 call.completedAt() == Call.NEVER ? call.invokedAt() : call.completedAt(),
                 call::value,
-                () -> call.words() + (withKey && call.key() != null ? " (key " + call.key() + ")" : ""));
+                () -> words(call) + (withKey && call.key() != null ? " (key " + call.key() + ")" : ""));
+    }
+
+    /** A job's operations only carry its events, which the checker puts into words. */
+    private String words(Call call) {
+        return run.test().workload().equals(OncePerPeriod.WORKLOAD) ? "the job" : call.words();
     }
 
     String name(String node) {

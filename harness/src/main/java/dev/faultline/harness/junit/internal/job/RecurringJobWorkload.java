@@ -49,7 +49,7 @@ public final class RecurringJobWorkload implements Workload<JobRuns>, ChecksFina
 
     @Override
     public String name() {
-        return "recurring-job";
+        return OncePerPeriod.WORKLOAD;
     }
 
     @Override
