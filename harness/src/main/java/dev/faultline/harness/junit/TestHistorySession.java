@@ -6,6 +6,7 @@ import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
 import dev.faultline.harness.run.internal.results.TestHistoryRecorder.Ending;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.internal.Symptoms;
+import dev.faultline.harness.store.internal.TestHistoryEntry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +41,12 @@ final class TestHistorySession {
     /**
      * Records a test method, whose own result decides.
      *
-     * @param run null if the run crashed
+     * @param run null if the run crashed, or if its input was rejected
      */
     static void addMethod(String name, Test test, @Nullable ChaosRun run, Optional<Throwable> failure) {
-        String verdict = run == null ? "crashed" : run.verdict().verdict();
+        boolean badInput =
+                failure.filter(IllegalArgumentException.class::isInstance).isPresent();
+        String verdict = run != null ? run.verdict().verdict() : badInput ? TestHistoryEntry.NOT_RUN : "crashed";
         List<String> symptoms = run == null ? List.of() : Symptoms.orCauses(run.verdict());
         if (symptoms.isEmpty() && failure.isPresent()) {
             String message = Objects.requireNonNullElse(

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.faultline.harness.run.TestBuilder;
 import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.time.Seed;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -184,6 +187,24 @@ class ChaosExtensionTest {
         assertThat(results.resolve("index.html"))
                 .content()
                 .contains("of which 1 failed last time", "Unexpected verdicts: 1<");
+    }
+
+    static class WithoutRun {
+        @Test
+        void records() {
+            var test = new TestBuilder(new Memory.System(), new Memory.Work()).build(new Seed(1));
+            TestHistorySession.addMethod("bad input", test, null, Optional.of(new IllegalArgumentException("no")));
+            TestHistorySession.addMethod("crash", test, null, Optional.of(new IllegalStateException("no")));
+        }
+    }
+
+    @Test
+    void the_history_tells_bad_input_from_a_crash() {
+        execute(selectClass(WithoutRun.class)).testEvents().assertStatistics(stats -> stats.succeeded(1));
+
+        assertThat(TestHistory.read(results).tracks())
+                .extracting(track -> track.last().results().get(0).verdict())
+                .containsExactly("not run", "crashed");
     }
 
     @Test

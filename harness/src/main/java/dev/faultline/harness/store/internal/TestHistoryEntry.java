@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source {@code run}, {@code nightly}, {@code hunt} or {@code junit}
  * @param began when the session began, in ISO 8601
- * @param verdict {@code valid}, {@code invalid}, {@code unknown} or {@code crashed}
+ * @param verdict {@code valid}, {@code invalid}, {@code unknown}, {@code crashed} or {@link #NOT_RUN}
  * @param passed whether the test expected this outcome
  * @param commit that of the user's project; null if it is not known
  * @param first the first of these runs; null if it was not stored
@@ -35,6 +35,9 @@ public record TestHistoryEntry(
         @Nullable Run first,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> muted)
         implements HasVerdict {
+
+    /** In place of a verdict, for a test whose input was rejected. Release 0.7 and older wrote {@code crashed} for that. */
+    public static final String NOT_RUN = "not run";
 
     public TestHistoryEntry {
         Objects.requireNonNull(test, "test is missing");

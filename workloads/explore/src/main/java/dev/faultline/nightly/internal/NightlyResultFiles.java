@@ -127,7 +127,7 @@ public final class NightlyResultFiles {
                 .map(result -> TestCase.of(
                         result.test(),
                         TestCase.Status.of(result.verdict(), ""),
-                        result.verdict(),
+                        hadBadInput(result) ? "" : result.verdict(),
                         (String.join(", ", result.symptoms()) + " in the job of ").stripLeading()
                                 + Instant.parse(result.began()).truncatedTo(ChronoUnit.SECONDS)))
                 .toList();
@@ -160,7 +160,7 @@ public final class NightlyResultFiles {
                         renamed.getOrDefault(test.name(), test.test()),
                         SOURCE,
                         old.began(),
-                        run.verdict(),
+                        verdictInHistory(run),
                         run.asExpected(),
                         run.symptoms(),
                         1,
@@ -211,17 +211,27 @@ public final class NightlyResultFiles {
         return starts.isEmpty() ? null : new Night(starts.last().toString(), 0, tests, false);
     }
 
+    private static String verdictInHistory(Ran run) {
+        return run.badInput() ? TestHistoryEntry.NOT_RUN : run.verdict();
+    }
+
+    private static boolean hadBadInput(TestHistoryEntry result) {
+        return result.verdict().equals(TestHistoryEntry.NOT_RUN);
+    }
+
+    /** A night keeps bad input as a kind of crash, so such a failure is known from the lines of any release. */
     private static Ran outcome(TestHistoryEntry result) {
         return new Ran(
                 0,
-                result.verdict(),
+                hadBadInput(result) ? "crashed" : result.verdict(),
                 result.passed() ? result.verdict() : "",
                 "",
                 List.of(),
                 null,
                 "",
                 0,
-                result.symptoms());
+                result.symptoms(),
+                hadBadInput(result));
     }
 
     /** The verdicts and symptoms of each test in the last night in which it ran; null if there was no night. */
@@ -250,7 +260,7 @@ public final class NightlyResultFiles {
                     recorder.add(
                             test.test(),
                             subject(test).system(),
-                            new Ending(run.verdict(), run.asExpected(), run.symptoms(), run.seed(), stored)
+                            new Ending(verdictInHistory(run), run.asExpected(), run.symptoms(), run.seed(), stored)
                                     .muting(subject(test).known().in(stored).among(run.symptoms())));
                 }
             }

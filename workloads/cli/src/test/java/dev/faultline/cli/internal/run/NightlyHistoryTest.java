@@ -2,12 +2,16 @@ package dev.faultline.cli.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.ci.internal.MutedSymptoms;
 import dev.faultline.cli.Terminal;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.internal.SingleTestHistory;
 import dev.faultline.harness.store.internal.TestHistory;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.harness.time.Seed;
 import dev.faultline.nightly.Night;
+import dev.faultline.nightly.internal.NightlyResultFiles;
+import dev.faultline.nightly.internal.NightlyResultFiles.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -219,6 +223,33 @@ class NightlyHistoryTest {
         assertThat(night(2, folder, 1, List.of(test)))
                 .as("only nightly.json was cached")
                 .isZero();
+    }
+
+    @Test
+    void bad_input_is_stored_as_not_run_and_is_known_from_an_old_line_that_says_crashed() throws IOException {
+        Files.writeString(TestHistory.file(folder), """
+            {"format":1,"test":"t","source":"nightly","began":"2026-03-01T01:00:00Z","verdict":"crashed","passed":false,\
+            "symptoms":["no such option"],"runs":1}
+            """);
+        RunCommand command = new RunCommand();
+        new CommandLine(command).parseArgs(QUICK.split(" "));
+        Subject subject = new Subject(command.options.resolve(new Seed(1)).system(), MutedSymptoms.NONE);
+        Night.Ran rejected =
+                new Night.Ran(1, "crashed", "valid", "", List.of(), null, "", 0, List.of("no such option"), true);
+        Night.Tested test = new Night.Tested("t", List.of(rejected));
+
+        for (String day : List.of("02", "03")) {
+            Night night = new Night("2026-03-" + day + "T01:00:00Z", 10, List.of(test), false);
+            NightlyResultFiles files = new NightlyResultFiles(folder, night, Map.of("t", subject), Map.of(), true);
+            files.write(night);
+            assertThat(files.before()).matches(before -> before.knows(test, rejected), "knows the failure");
+        }
+
+        assertThat(TestHistory.file(folder))
+                .content()
+                .containsOnlyOnce("crashed")
+                .contains("\"verdict\":\"not run\"");
+        assertThat(folder.resolve("index.html")).content().contains("NOT RUN no such option.</b> Seen in 2 runs");
     }
 
     @Test
