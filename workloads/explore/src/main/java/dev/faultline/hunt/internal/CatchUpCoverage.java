@@ -20,6 +20,9 @@ final class CatchUpCoverage {
                 total = total == null ? search.coverage() : total.plus(search.coverage());
             }
             round.observed().pointSearch().map(RoundTrials::record).ifPresent(record -> {
+                if (!search.lags().isEmpty()) {
+                    leftOut.clear(); // A search knows the trials of the earlier ones.
+                }
                 leftOut.addAll(record.leftOut());
                 record.millis().forEach((stage, time) -> millis.merge(stage, time, Long::sum));
             });

@@ -363,25 +363,25 @@ final class HuntSession {
         JourneyFindings.of(finding.round(), finding.symptoms(), scope)
                 .tests(folder(finding.round()))
                 .forEach(test -> console.command("test:   " + test));
-        finding.round()
-                .observed()
-                .catchUps()
-                .map(CatchUpsRecord::guilty)
-                .ifPresent(trap -> console.command("test:   "
-                        + RegressionTestPrinter.printForCatchUp(
-                                trap, finding.round().workload(), LaunchRecord.read(folder(finding.round())))));
+        LaunchRecord ofRound = LaunchRecord.read(folder(finding.round()));
+        Optional<String> guilty = finding.round().observed().catchUps().map(CatchUpsRecord::guilty);
+        guilty.ifPresent(trap -> console.command("test:   "
+                + RegressionTestPrinter.printForCatchUp(trap, finding.round().workload(), ofRound)));
         console.line("report: " + folder(finding.round()).report());
-        console.command("again:  " + commandOf(folder(finding.round())));
+        // The order of a search depends on the hunt's earlier searches, so its command would not repeat it.
+        console.command("again:  "
+                + commandOf(guilty.map(trap -> ofRound.with(Setting.TRAP.name(), trap).without(Setting.TIME_LIMIT.name()))
+                        .orElse(ofRound)));
         printSmallest(finding.round(), finding.shrunk());
     }
 
-    private String commandOf(RunFolder run) {
-        return CommandPrinter.forConsole(ResultsOption.addedTo(LaunchRecord.read(run), results));
+    private String commandOf(LaunchRecord run) {
+        return CommandPrinter.forConsole(ResultsOption.addedTo(run, results));
     }
 
     private void printSmallest(RoundResult round, @Nullable Shrunk shrunk) {
         if (shrunk != null) {
-            console.command("shrunk: " + commandOf(new RunFolder(Path.of(shrunk.run()))));
+            console.command("shrunk: " + commandOf(LaunchRecord.read(new RunFolder(Path.of(shrunk.run())))));
         }
         if (!limits.realTime()) {
             String run = PathFormat.fromTop(shrunk == null ? folder(round).path() : Path.of(shrunk.run()));
