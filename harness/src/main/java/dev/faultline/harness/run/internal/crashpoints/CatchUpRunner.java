@@ -80,15 +80,18 @@ final class CatchUpRunner {
         return trials;
     }
 
-    /** @throws TrialSteps.Ended if data is missing, a node logs a fatal message, or the cluster does not serve again */
-    void perform(CatchUpTrap trap, Result result) {
+    /**
+     * @param depends false if the replica is only read afterwards
+     * @throws TrialSteps.Ended if data is missing, a node logs a fatal message, or the cluster does not serve again
+     */
+    void perform(CatchUpTrap trap, boolean depends, Result result) {
         long began = run.field().clock().nanos();
         long acknowledged = load.acknowledged();
         long readBacks = steps.readBacks();
         Outcome outcome = Outcome.FAILED;
         members.beginTrial();
         try {
-            outcome = runAndCheckLog(trap, result);
+            outcome = runAndCheckLog(trap, depends, result);
         } catch (TrialSteps.Ended e) {
             if (e.ending == Ending.LIMIT) {
                 outcome = Outcome.NOT_PROVED;
@@ -108,11 +111,11 @@ final class CatchUpRunner {
                 && trap.fault().diskEffect().filter(TrapEffect::isError).isPresent();
     }
 
-    private Outcome runAndCheckLog(CatchUpTrap trap, Result result) {
+    private Outcome runAndCheckLog(CatchUpTrap trap, boolean depends, Result result) {
         Set<String> symptoms = new HashSet<>();
         boolean dependedOn = true;
         try {
-            run(trap, result);
+            run(trap, depends, result);
         } catch (RunningMembers.Unserved e) {
             members.settle();
             script.restartReplica();
@@ -138,7 +141,7 @@ final class CatchUpRunner {
         return dependedOn ? Outcome.RECOVERED : Outcome.NOT_PROVED;
     }
 
-    private void run(CatchUpTrap trap, Result result) {
+    private void run(CatchUpTrap trap, boolean depends, Result result) {
         List<String> watched = trap.point().isEmpty() ? group.peers() : List.of();
         watched.forEach(interrupter::takeCalls);
         long began = run.field().clock().nanos();
@@ -153,11 +156,12 @@ final class CatchUpRunner {
                     interrupter.interrupt(trap.fault(), trap.point().get(), behind.source());
             behind = new Behind(interrupter.source(), behind.laggards());
         }
+        boolean missed = trap.point().isPresent() && result.secondFault.isEmpty();
         // Only a wait for recovery shows whether the replica refuses its data after an error, which it may.
-        if (hadError(trap, result) || (trap.point().isPresent() && result.secondFault.isEmpty())) {
+        if (missed || !depends || hadError(trap, result)) {
             members.settle();
         }
-        if (trap.point().isEmpty() || result.secondFault.isPresent()) {
+        if (depends && !missed) {
             script.dependOn(behind);
         }
     }

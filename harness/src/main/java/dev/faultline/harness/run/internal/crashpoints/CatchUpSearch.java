@@ -123,7 +123,7 @@ public final class CatchUpSearch extends TrialSearch {
             if (next.isEmpty() || (!first && !mayGoOn())) {
                 return order.next(allowed).isEmpty() ? Ending.COMPLETE : Ending.LIMIT;
             }
-            boolean reached = perform(next.get()).secondFault.isPresent();
+            boolean reached = perform(next.get(), true).secondFault.isPresent();
             order.learn(next.get(), reached);
             if (!mayGoOn()
                     && (hasInterrupted()
@@ -172,7 +172,10 @@ public final class CatchUpSearch extends TrialSearch {
             leftOut.add("the points of " + lag.text() + ": the search needs more time");
             return Optional.empty();
         }
-        CatchUpRunner.Result result = perform(trap);
+        // The interrupted catch-ups will depend on the replica. A second fault may hide what a laggard would copy from
+        // it.
+        boolean depends = observed.isEmpty() || lag.has(Feature.LAGGARD);
+        CatchUpRunner.Result result = perform(trap, depends);
         result.observation.ifPresent(seen -> observed.add(LagPoints.of(
                 lag,
                 seen,
@@ -196,17 +199,25 @@ public final class CatchUpSearch extends TrialSearch {
         boolean overwrites = test.workload() instanceof ReadsBack workload && workload.overwrites();
         int writes = (int) Math.max(2 * SHORT_LAG, Math.min(LONG_LAG, steps().fillRate() * affordable / 1000));
         while (true) {
-            Optional<CatchUpRunner.Result> result = observe(new Lag(writes, features), Optional.of(ofShortLag));
+            Lag lag = new Lag(writes, features);
+            Optional<CatchUpRunner.Result> result = observe(lag, Optional.of(ofShortLag));
             if (observed.stream().anyMatch(LagPoints::isFullCopy)) {
                 return;
             }
             if (result.filter(one -> one.lagMillis * GROWTH < affordable).isEmpty()
                     || !runner.interrupter.hasDisk()
                     || (!overwrites && writes * GROWTH > GROWING_LAG_MAX)) {
+                boolean likePeers = result.flatMap(one -> one.observation)
+                        .filter(seen -> LagPoints.of(lag, seen, Optional.of(ofShortLag), 0)
+                                .isFullCopy())
+                        .isPresent();
                 leftOut.add(String.format(
                         Locale.ROOT,
-                        "a full copy: none was seen after a lag of up to %,d writes, so configure the system to keep a"
-                                + " shorter log, or allow more time for the register workload",
+                        likePeers
+                                ? "a full copy: after a lag of %,d writes, the replica created the same files as its peers, so"
+                                        + " a copy cannot be told from a snapshot of its own"
+                                : "a full copy: none was seen after a lag of up to %,d writes, so configure the system to keep a"
+                                        + " shorter log, or allow more time for the register workload",
                         writes));
                 return;
             }
@@ -222,9 +233,11 @@ public final class CatchUpSearch extends TrialSearch {
         observed.stream().filter(one -> !longOnes.contains(one)).forEach(order::add);
     }
 
-    /** Whether a trial after this lag will probably end within the time limit. */
+    /** Whether a trial after this lag will probably end within the time limit. Only the first observation had all its steps. */
     private boolean fits(Lag lag) {
-        return observed.stream().anyMatch(one -> one.lag().equals(lag) && one.millis() * 1_000_000 < nanosLeft());
+        long ofSteps = observed.isEmpty() ? 0 : observed.get(0).millis();
+        return observed.stream()
+                .anyMatch(one -> one.lag().equals(lag) && (one.millis() + ofSteps / 2) * 1_000_000 < nanosLeft());
     }
 
     private Ending repeat() {
@@ -238,7 +251,7 @@ public final class CatchUpSearch extends TrialSearch {
                     faults.addIncident("the trap " + trap.text() + " " + obstacle.get());
                     possible.remove(trap);
                 } else {
-                    perform(trap);
+                    perform(trap, true);
                 }
             }
         }
@@ -265,9 +278,9 @@ public final class CatchUpSearch extends TrialSearch {
                 : Optional.empty();
     }
 
-    private CatchUpRunner.Result perform(CatchUpTrap trap) {
+    private CatchUpRunner.Result perform(CatchUpTrap trap, boolean depends) {
         CatchUpRunner.Result result = new CatchUpRunner.Result();
-        namingSuspects(() -> runner.perform(trap, result));
+        namingSuspects(() -> runner.perform(trap, depends, result));
         report(() -> record(null).coverage().phrase());
         return result;
     }

@@ -370,7 +370,8 @@ final class HuntSession {
         console.line("report: " + folder(finding.round()).report());
         // The order of a search depends on the hunt's earlier searches, so its command would not repeat it.
         console.command("again:  "
-                + commandOf(guilty.map(trap -> ofRound.with(Setting.TRAP.name(), trap).without(Setting.TIME_LIMIT.name()))
+                + commandOf(guilty.map(
+                                trap -> ofRound.with(Setting.TRAP.name(), trap).without(Setting.TIME_LIMIT.name()))
                         .orElse(ofRound)));
         printSmallest(finding.round(), finding.shrunk());
     }
