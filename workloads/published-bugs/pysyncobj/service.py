@@ -10,7 +10,7 @@ from pysyncobj.batteries import ReplSet
 TIMEOUT_SECONDS = 5
 
 address, *peers = (f"{name}:4321" for name in sys.argv[1:])
-settings = SyncObjConf(journalFile="/data/journal", fullDumpFile="/data/dump", logCompactionMinEntries=100)
+settings = SyncObjConf(journalFile="/data/journal", fullDumpFile="/data/dump")
 elements = ReplSet()
 raft = SyncObj(address, peers, settings, consumers=[elements])
 

@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.ComposeSystem;
@@ -15,6 +16,7 @@ import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.internal.ClaimedGuarantees;
 import dev.faultline.hunt.internal.HuntScope;
 import dev.faultline.hunt.internal.WorkloadChoice;
+import dev.faultline.systems.kafka.Kafka;
 import dev.faultline.workloads.bank.Bank;
 import dev.faultline.workloads.register.Register;
 import dev.faultline.workloads.set.GrowOnlySet;
@@ -85,6 +87,20 @@ class HuntScopeTest {
     @Test
     void a_client_whose_reads_may_be_stale_gets_the_set() throws IOException {
         assertThat(workloads(ofCluster("nats"))).containsExactly("set");
+    }
+
+    private static HuntScope ofKafka(Map<String, String> options) {
+        return new ClaimedGuarantees(List.of(), options, List.of("kill"), List.of(), null, Map.of(), false)
+                .scope(new Kafka(), new ClassPathOption().workloads(), new UnprobedDocker());
+    }
+
+    @Test
+    void kafka_gets_the_log_unless_an_option_gives_up_its_guarantee() {
+        assertThat(workloads(ofKafka(Map.of()))).containsExactly("log");
+        assertThat(workloads(ofKafka(Map.of("retries", "idempotent")))).containsExactly("log");
+        Map.of("acks", "1", "retries", "plain", "min-insync-replicas", "1", "unclean-election", "yes")
+                .forEach((option, value) -> assertThatThrownBy(() -> ofKafka(Map.of(option, value)))
+                        .hasMessageContaining("name the workloads"));
     }
 
     @Test

@@ -108,5 +108,6 @@ class CatchUpBugsIT {
         Harness run = start(bug, bug.fixed());
 
         assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.output()).doesNotContain("not injected");
     }
 }

@@ -48,5 +48,10 @@ public interface MessageLogs extends Service {
          * Opens a connection that uses that node to locate the logs. It gives up on a request after {@code timeout}.
          */
         MessageLogs messageLogs(Node node, Options options, Duration timeout) throws Exception;
+
+        /** Whether the system promises, with these options, to deliver each acknowledged message once and in order. Default: false. */
+        default boolean guaranteesLogs(Options options) {
+            return false;
+        }
     }
 }

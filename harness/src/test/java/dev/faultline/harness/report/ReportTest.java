@@ -254,10 +254,12 @@ class ReportTest {
     void the_schedule_of_a_search_states_the_flags_that_its_trap_implied() throws Exception {
         ObjectMapper mapper = JsonMappers.forStoredFiles().build();
         ObjectNode search = mapper.valueToTree(SyntheticRun.valid().test());
-        search.put("command", "./faultline run --trap 'kill everywhere' --seed 1").put("safetyOnly", true);
+        search.put("command", "./faultline run --trap 'kill everywhere' --seed 1")
+                .put("safetyOnly", true);
         search.putObject("settings").putArray("--rapid").add("true");
 
-        ParsedPage page = ParsedPage.of(Page.render(SyntheticRun.with(SyntheticRun.valid(), mapper.treeToValue(search, TestRecord.class))));
+        ParsedPage page = ParsedPage.of(
+                Page.render(SyntheticRun.with(SyntheticRun.valid(), mapper.treeToValue(search, TestRecord.class))));
 
         assertThat(page.elements("code"))
                 .map(code -> code.getTextContent())

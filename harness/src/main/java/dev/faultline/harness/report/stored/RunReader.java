@@ -115,7 +115,8 @@ public final class RunReader {
         VerdictRecord verdict = json(folder.verdict(), VerdictRecord.class, noVerdict());
         FaultsRecord all = shown.equals(folder) ? stored : json(folder.faults(), FaultsRecord.class, stored);
         if (gaps.isEmpty()) {
-            FaultsLeftOut.warning(test, all, verdict).ifPresent(warning -> gaps.add("Note that " + warning + "."));
+            FaultsLeftOut.warning(folder, test, all, verdict)
+                    .ifPresent(warning -> gaps.add("Note that " + warning + "."));
         }
         MetricsRecord metrics = Files.exists(folder.metrics())
                 ? json(folder.metrics(), MetricsRecord.class, MetricsRecord.none())

@@ -19,6 +19,7 @@ public final class FaultsLeftOut {
     public static Optional<String> warning(RunFolder folder, VerdictRecord verdict) {
         return Files.exists(folder.faults()) && Files.exists(folder.test())
                 ? warning(
+                        folder,
                         Json.read(folder.test(), TestRecord.class),
                         Json.read(folder.faults(), FaultsRecord.class),
                         verdict)
@@ -26,9 +27,16 @@ public final class FaultsLeftOut {
     }
 
     /** @param faults all faults of the run */
-    public static Optional<String> warning(TestRecord test, FaultsRecord faults, VerdictRecord verdict) {
+    public static Optional<String> warning(
+            RunFolder folder, TestRecord test, FaultsRecord faults, VerdictRecord verdict) {
         List<String> kinds = new ArrayList<>(test.faults());
         kinds.removeAll(faults.faults().stream().map(FaultsRecord.Window::kind).toList());
+        if (kinds.contains("disk")
+                && CatchUpsRecord.read(folder)
+                        .filter(run -> run.lags().isEmpty())
+                        .isPresent()) {
+            kinds.remove("disk"); // A named catch-up needs the disks only to see their calls.
+        }
         List<String> missing = new ArrayList<>(kinds);
         faults.variantsLeftOut().stream()
                 .filter(variant -> !kinds.contains(variant.split("[:@]", 2)[0]))

@@ -134,7 +134,7 @@ public final class HuntConsoleText {
         return Optional.ofNullable(hunt.failovers())
                 .map(seen -> String.format(
                         Locale.ROOT,
-                        "%scatch-ups (%,d), turns of final failovers (%,d)",
+                        "%sreturns of a member (%,d), turns of final failovers (%,d)",
                         seen.led().isEmpty() && seen.leaderChanges() == 0
                                 ? ""
                                 : String.format(Locale.ROOT, "leader changes (at least %,d), ", seen.leaderChanges()),

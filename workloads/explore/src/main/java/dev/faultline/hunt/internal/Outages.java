@@ -2,6 +2,8 @@ package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.CatchUpsRecord;
+import dev.faultline.harness.store.internal.CrashTrialsRecord.Ending;
 import dev.faultline.harness.store.internal.Symptoms;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,18 @@ public final class Outages {
             "lost-redundancy", "availability: lost redundancy");
 
     private Outages() {}
+
+    /** The same for a round. A catch-up search judges only safety, but an outage that one trap causes on a fresh cluster too is certain. */
+    static List<String> orViolations(VerdictRecord verdict, RoundObservations observed) {
+        List<String> symptoms = orViolations(verdict);
+        boolean confirmed = observed.catchUps().map(CatchUpsRecord::guilty).isPresent()
+                && observed.pointSearch()
+                        .filter(search -> search.record().ending() == Ending.DAMAGE)
+                        .isPresent();
+        return symptoms.isEmpty() && verdict.kind() == VerdictKind.UNKNOWN && confirmed
+                ? List.of("availability: outage after a catch-up")
+                : symptoms;
+    }
 
     /** The symptoms of a run's violations, or else those of its outages. An overloaded system may miss any failover. */
     public static List<String> orViolations(VerdictRecord verdict) {

@@ -116,7 +116,13 @@ public record RoundResult(
                 .sum();
         String word = VerdictResults.lacksOnlySometimes(verdict) ? VerdictKind.VALID.word() : outcome.verdict();
         boolean unknown = VerdictKind.of(word) == VerdictKind.UNKNOWN;
-        List<String> symptoms = scope.judgesAvailability() ? Outages.orViolations(verdict) : Symptoms.of(verdict);
+        RoundObservations observed = !checked
+                ? RoundObservations.NOTHING
+                : scope.reach().realTime()
+                        ? RoundObservations.in(folder, faults, verdict)
+                        : RoundObservations.inSimulation(folder);
+        List<String> symptoms =
+                scope.judgesAvailability() ? Outages.orViolations(verdict, observed) : Symptoms.of(verdict);
         Map<String, Long> proved = proved(faults.faults(), scope);
         // An outage is a finding instead. Dead connections may cut off a node, as long as a quorum serves.
         boolean explained = unknown
@@ -124,11 +130,6 @@ public record RoundResult(
                 && (!symptoms.isEmpty()
                         || (passedFinalFailover(folder)
                                 && proved.keySet().stream().anyMatch(AllowedFault::killsConnections)));
-        RoundObservations observed = !checked
-                ? RoundObservations.NOTHING
-                : scope.reach().realTime()
-                        ? RoundObservations.in(folder, faults, verdict)
-                        : RoundObservations.inSimulation(folder);
         boolean suspicious = ok == 0
                 ? inherited && unknown
                 : (unknown || !symptoms.isEmpty())

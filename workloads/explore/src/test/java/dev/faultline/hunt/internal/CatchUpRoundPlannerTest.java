@@ -6,6 +6,7 @@ import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
+import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.CatchUpsRecord;
 import dev.faultline.harness.store.internal.CatchUpsRecord.CatchUp;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
@@ -168,6 +169,18 @@ class CatchUpRoundPlannerTest {
                 .hasSeconds(200);
         planner.learn(searched("valid", Ending.COMPLETE, null), false);
         assertThat(planner.next(TestSettings.DEFAULTS, BUDGET)).isEmpty();
+    }
+
+    @Test
+    void an_outage_is_a_finding_once_its_trap_is_confirmed() {
+        VerdictRecord unknown = new VerdictRecord("unknown", "", List.of(), List.of(), List.of(), Map.of(), 0);
+
+        assertThat(Outages.orViolations(
+                        unknown, searched("unknown", Ending.DAMAGE, TRAP).observed()))
+                .containsExactly("availability: outage after a catch-up");
+        assertThat(Outages.orViolations(
+                        unknown, searched("unknown", Ending.DAMAGE, null).observed()))
+                .isEmpty();
     }
 
     @Test

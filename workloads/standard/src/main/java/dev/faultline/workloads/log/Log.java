@@ -115,6 +115,12 @@ public final class Log implements Workload<MessageLogs>, ExpectsFinalState, Carr
     }
 
     @Override
+    public boolean isGuaranteedBy(SystemUnderTest system, Options options) {
+        return (system instanceof MessageLogs.Offered logs && logs.guaranteesLogs(options))
+                || Workload.super.isGuaranteedBy(system, options);
+    }
+
+    @Override
     public MessageLogs open(SystemUnderTest system, Node node, Options options, Duration timeout) throws Exception {
         return ((MessageLogs.Offered) system).messageLogs(node, options, timeout);
     }

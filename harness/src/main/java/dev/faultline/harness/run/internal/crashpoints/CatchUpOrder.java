@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.crashpoints;
 import dev.faultline.harness.fault.internal.trap.CatchUpPoint;
 import dev.faultline.harness.fault.internal.trap.CatchUpPoint.AtFile;
 import dev.faultline.harness.fault.internal.trap.CatchUpTrap;
+import dev.faultline.harness.fault.internal.trap.Lag;
 import dev.faultline.harness.fault.internal.trap.Lag.Feature;
 import dev.faultline.harness.fault.internal.trap.SecondFault;
 import dev.faultline.harness.time.Dice;
@@ -25,7 +26,13 @@ final class CatchUpOrder {
     /** A point that a catch-up did not reach this often in a row is given up. */
     private static final int MISSES_MAX = 2;
 
-    private static final int FULL_COPY_TURNS = 2;
+    /** The turns of the lags, relative to each other. The others contain a plain short one. */
+    private static final int LONG_TURNS = 4;
+
+    private static final int FEATURE_TURNS = 2;
+
+    /** Points of this rank or a later one wait for the better points of all lags. */
+    private static final int DULL = 3;
 
     private final List<SecondFault> faults;
     private final List<SecondFault> tieBreak;
@@ -34,6 +41,9 @@ final class CatchUpOrder {
     private final Map<String, Integer> turns = new HashMap<>();
     private final Map<SecondFault, Integer> uses = new HashMap<>();
     private final Set<String> tried;
+
+    /** In the long lag, file calls and messages alternate, because they get different faults. */
+    private boolean wasAtFile;
 
     /** A point of one lag. */
     private static final class Place {
@@ -71,8 +81,10 @@ final class CatchUpOrder {
         return places.stream()
                 .filter(place -> place.misses < MISSES_MAX && untried(place).anyMatch(allowed))
                 .min(Comparator.comparingLong((Place place) -> sprung(place) + place.misses)
-                        .thenComparingInt(place -> place.rank)
+                        .thenComparing(place -> place.rank >= DULL)
                         .thenComparingDouble(this::usedShare)
+                        .thenComparingInt(place -> place.rank)
+                        .thenComparing(place -> (place.point instanceof AtFile) == wasAtFile)
                         .thenComparing(place -> isLaterCall(place.point)))
                 .flatMap(place -> untried(place)
                         .filter(allowed)
@@ -97,23 +109,21 @@ final class CatchUpOrder {
     }
 
     /**
-     * A rename commits a state, so the points on both sides of it come first, with the messages of a full copy. The calls on a temporary
-     * file leave the same state as the point before its rename. In a full copy, the calls before its data arrives are those of any start.
-     * The other lags contain a plain short one.
+     * A rename commits a state, so the points on both sides of it come first, with the messages of a long lag. The calls on a temporary
+     * file leave the same state as the point before its rename. The calls before a long lag's data arrives are those of any start.
      */
     private static int rank(LagPoints lag, CatchUpPoint point) {
-        int ofLag = lag.lag().features().isEmpty() && !lag.isFullCopy() ? 2 : 0;
         if (!(point instanceof AtFile file)) {
-            return ofLag + (lag.isFullCopy() ? 0 : 1);
+            return lag.isLong() ? 0 : 1;
         }
         if (lag.isMarker(file.file()) || lag.isTemporary(file.file())) {
-            return ofLag + 4;
+            return DULL + 1;
         }
         boolean own = lag.ownFiles().contains(file.file());
-        if (lag.isFullCopy() && !own && lag.isBeforeMessages(file)) {
-            return ofLag + 3;
+        if (lag.isLong() && !own && lag.isBeforeMessages(file)) {
+            return DULL;
         }
-        return ofLag + (lag.isAtRename(file) ? 0 : own || file.changesFileSet() ? 1 : 2);
+        return lag.isAtRename(file) ? 0 : own || file.changesFileSet() ? 1 : 2;
     }
 
     private static boolean isLaterCall(CatchUpPoint point) {
@@ -121,7 +131,9 @@ final class CatchUpOrder {
     }
 
     private double usedShare(Place place) {
-        return (turns.getOrDefault(place.lag.lag().text(), 0) + 1.0) / (place.lag.isFullCopy() ? FULL_COPY_TURNS : 1);
+        Lag lag = place.lag.lag();
+        int share = place.lag.isLong() ? LONG_TURNS : lag.features().isEmpty() ? 1 : FEATURE_TURNS;
+        return (turns.getOrDefault(lag.text(), 0) + 1.0) / share;
     }
 
     /**
@@ -140,6 +152,10 @@ final class CatchUpOrder {
     /** Notes whether a catch-up has reached the point of its trap. */
     void learn(CatchUpTrap trap, boolean reached) {
         turns.merge(trap.lag().text(), 1, Integer::sum);
+        if (places.stream()
+                .anyMatch(place -> place.lag.isLong() && place.lag.lag().equals(trap.lag()))) {
+            wasAtFile = trap.point().orElseThrow() instanceof AtFile;
+        }
         if (reached) {
             tried.add(trap.text());
             uses.merge(trap.fault(), 1, Integer::sum);

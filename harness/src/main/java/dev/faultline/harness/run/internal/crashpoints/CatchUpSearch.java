@@ -227,8 +227,7 @@ public final class CatchUpSearch extends TrialSearch {
 
     /** Of the long lags, the one with a full copy gets trials, or else the shortest. */
     private void addPoints() {
-        List<LagPoints> longOnes =
-                observed.stream().filter(one -> one.lag().writes() > SHORT_LAG).toList();
+        List<LagPoints> longOnes = observed.stream().filter(LagPoints::isLong).toList();
         longOnes.stream().min(Comparator.comparing(one -> !one.isFullCopy())).ifPresent(order::add);
         observed.stream().filter(one -> !longOnes.contains(one)).forEach(order::add);
     }
@@ -340,7 +339,7 @@ public final class CatchUpSearch extends TrialSearch {
                 .write(folder);
         if (order.untriedTraps() > 0) {
             leftOut.add(order.untouchedPoints() + " of " + order.points() + " points of catch-ups, and "
-                    + order.untriedTraps() + " pairs of point and fault: see catch-ups.json");
+                    + order.untriedTraps() + " pairs of point and fault: they need more time");
         }
         return new Census(List.of(), List.of());
     }

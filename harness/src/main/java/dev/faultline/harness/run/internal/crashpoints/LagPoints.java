@@ -21,10 +21,12 @@ import java.util.stream.LongStream;
 /**
  * The points of the catch-up after one kind of lag.
  *
+ * @param isLong whether the lag was meant to force a full copy, which cannot always be recognized
  * @param ownFiles the files that only this catch-up created; a full copy has some
  * @param millis how long the trial took in which it was observed
  */
-record LagPoints(Lag lag, List<CatchUpPoint> points, Set<String> ownFiles, List<Integer> messages, long millis) {
+record LagPoints(
+        Lag lag, boolean isLong, List<CatchUpPoint> points, Set<String> ownFiles, List<Integer> messages, long millis) {
 
     /**
      * A replica that applies many writes may take a snapshot of its own, as its peers did, so that is no sign of a full copy.
@@ -47,7 +49,7 @@ record LagPoints(Lag lag, List<CatchUpPoint> points, Set<String> ownFiles, List<
             seen.calls().forEach(calls -> own.addAll(newFiles(calls)));
             own.removeAll(newFiles(others));
         });
-        return new LagPoints(lag, points, own, seen.messages(), millis);
+        return new LagPoints(lag, usual.isPresent(), points, own, seen.messages(), millis);
     }
 
     private static Set<String> newFiles(List<Seen> calls) {

@@ -24,11 +24,11 @@ record CatchUpConfirmation(TrapRepetition repetition) {
             }
             long began = repetition.clock().nanos();
             String name = TrapRepetition.directory(catchUps.reruns().size());
-            Optional<CrashTrialsRecord> repeated = repetition.run(
-                    trap, new RunFolder(folder.path().resolve(name)), any -> {}, CrashTrialsRecord::read);
-            boolean failed = repeated.filter(again ->
-                            again.ending() == search.ending() && !again.trials().isEmpty())
-                    .isPresent();
+            Optional<CrashTrialsRecord> repeated = repetition
+                    .run(trap, new RunFolder(folder.path().resolve(name)), any -> {}, CrashTrialsRecord::read)
+                    .filter(again -> !again.trials().isEmpty());
+            boolean failed =
+                    repeated.filter(again -> again.ending() == search.ending()).isPresent();
             if (failed || (repeated.isPresent() && !repetition.stopped().getAsBoolean())) {
                 catchUps = catchUps.afterRerun(name, failed ? trap : null);
                 catchUps.write(folder);

@@ -2,7 +2,6 @@ package dev.faultline.harness.run.internal.crashpoints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.harness.fault.internal.trap.CatchUpPoint;
 import dev.faultline.harness.fault.internal.trap.CatchUpTrap;
 import dev.faultline.harness.fault.internal.trap.Lag;
 import dev.faultline.harness.fault.internal.trap.Lag.Feature;
@@ -98,19 +97,17 @@ class CatchUpOrderTest {
     }
 
     @Test
-    void the_data_of_a_full_copy_and_the_new_files_of_a_needed_replica_come_first() {
+    void the_lags_take_turns_and_the_long_one_alternates_between_its_new_files_and_its_messages() {
         List<CatchUpTrap> first = all(order(SecondFault.USUAL, Set.of(), COPY, SHORT, ALONE), true)
-                .subList(0, 5);
+                .subList(0, 7);
 
         assertThat(first)
                 .map(CatchUpTrap::text)
-                .contains(
-                        "kill rename db 1 during catch-up-600",
-                        "kill first-write copy 1 during catch-up-600",
-                        "kill-both create lock 1 during catch-up-20+alone");
-        assertThat(first)
-                .filteredOn(trap -> trap.point().orElseThrow() instanceof CatchUpPoint.InMessage)
-                .hasSize(2);
+                .contains("kill-both create lock 1 during catch-up-20+alone", "kill create lock 1 during catch-up-20");
+        assertThat(first.stream()
+                        .filter(trap -> trap.lag().equals(COPY.lag()))
+                        .map(trap -> trap.point().orElseThrow().text().replaceFirst(".* of message.*", "message")))
+                .containsExactly("rename db 1", "message", "message", "first-write copy 1");
     }
 
     @Test

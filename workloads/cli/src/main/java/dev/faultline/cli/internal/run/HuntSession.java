@@ -207,12 +207,13 @@ final class HuntSession {
         String cause = null;
         Predicate<VerdictRecord> same = verdict -> !Collections.disjoint(Outages.orViolations(verdict), symptoms);
         try {
-            while (!recurred && retries < (searched ? 1 : RETRIES_MAX) && !GracefulShutdown.isEnding()) {
-                retries++;
+            int most = searched ? 1 : RETRIES_MAX;
+            for (int attempt = 1; !recurred && attempt <= most && !GracefulShutdown.isEnding(); attempt++) {
                 console.line("");
-                console.line("running round " + violation.round().number() + " again, attempt " + retries);
-                recurred = same.test(again(violation.test(), provider));
-                retries -= wasInterrupted(recurred) ? 1 : 0;
+                console.line("running round " + violation.round().number() + " again, attempt " + attempt);
+                VerdictRecord verdict = again(violation.test(), provider);
+                recurred = same.test(verdict);
+                retries = recurred ? attempt : retries + (wasInterrupted(false) || !hadLoad(verdict) ? 0 : 1);
             }
             if (recurred && !searched && !shrinkTime.isZero() && !GracefulShutdown.isEnding()) {
                 shrunk = shrink(violation, same, shrinkTime)
@@ -236,6 +237,11 @@ final class HuntSession {
     /** An attempt that Ctrl-C has cut short says nothing about whether the finding recurs. */
     private static boolean wasInterrupted(boolean recurred) {
         return !recurred && GracefulShutdown.isEnding();
+    }
+
+    /** An attempt in which no operation succeeded says nothing either. */
+    private static boolean hadLoad(VerdictRecord verdict) {
+        return verdict.operations().values().stream().anyMatch(counts -> counts.ok() > 0);
     }
 
     private Optional<VerdictRecord> afterEarlierRounds(Violation violation, Provider provider)

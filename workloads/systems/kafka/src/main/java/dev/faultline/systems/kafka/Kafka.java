@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.requests.MetadataResponse;
 
 /**
@@ -249,6 +250,19 @@ public final class Kafka
     @Override
     public MessageLogs messageLogs(Node node, Options options, Duration timeout) {
         return new KafkaLogs(settings(node, options, timeout));
+    }
+
+    @Override
+    public boolean guaranteesLogs(Options options) {
+        return Stream.of(
+                                ClientSettings.ACKS,
+                                ClientSettings.ISOLATION,
+                                ClientSettings.OFFSET_RESET,
+                                BrokerSettings.UNCLEAN_ELECTION,
+                                BrokerSettings.FSYNC)
+                        .allMatch(option -> options.get(option.name()).equals(option.preset()))
+                && options.number(BrokerSettings.MIN_IN_SYNC.name()) > 1
+                && !options.get(ClientSettings.RETRIES.name()).equals("plain");
     }
 
     @Override
