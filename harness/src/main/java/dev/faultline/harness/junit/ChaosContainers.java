@@ -254,7 +254,7 @@ public final class ChaosContainers {
      * Starts a test that no lock has two holders at once, and that each is granted again at the end. It stops at the first
      * violation. For fencing tokens, pass the workload {@code Lock} to {@code test}.
      *
-     * @param lease how long the application holds a lock that is not released
+     * @param lease how long a holder relies on a lock that it has not released
      */
     public Chaos lock(Duration lease, Acquire acquire, Release release) {
         return lock(new LeasedLockWorkload(lease, false), new LambdaLocks(acquire, (lock, owner) -> false, release));

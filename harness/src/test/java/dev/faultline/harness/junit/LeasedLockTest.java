@@ -105,7 +105,7 @@ class LeasedLockTest {
         Duration lease = Duration.ofMinutes(10);
 
         assertThat(run(lease, false, new LosingARelease(lease), "valid").explained())
-                .contains("whether a lease ends");
+                .contains("whether a lease ends (use one of at most", "whether a release frees the lock");
     }
 
     @Test

@@ -72,8 +72,10 @@ class RecurringJobTest {
 
     @Test
     void a_crashed_run_may_repeat_if_the_test_says_so() throws Exception {
-        assertThat(runWithRetries(RecurringJob.repeatedAfterCrash(PERIOD), "valid"))
-                .because("the job ran at most once in each period");
+        ChaosRun run = runWithRetries(RecurringJob.repeatedAfterCrash(PERIOD), "valid");
+
+        assertThat(run).because("the job ran at most once in each period");
+        assertThat(run.explained()).contains("different periods overlap", "whether every scheduler survives");
     }
 
     @Test

@@ -115,6 +115,13 @@ public final class RecurringJobWorkload implements Workload<JobRuns>, ChecksFina
     }
 
     @Override
+    public List<String> notChecked(Options options) {
+        return List.of(
+                "whether runs for different periods overlap",
+                "whether every scheduler survives (a run on any of them suffices)");
+    }
+
+    @Override
     public Optional<String> finalOutage(History history, Options options) {
         if (history.ok(WATCH).stream().anyMatch(call -> showsRunAfterFaults(call.result()))) {
             return Optional.empty();

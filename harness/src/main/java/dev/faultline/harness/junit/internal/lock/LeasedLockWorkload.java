@@ -219,11 +219,15 @@ public final class LeasedLockWorkload implements Workload<LeasedLocks>, HasSingl
 
     @Override
     public List<String> notChecked(Options options) {
-        if (!FinalGrants.awaits(leaseIn(options))) {
-            return List.of("whether a lease ends (use one of at most " + FinalGrants.LEASE_MAX.toSeconds() + " s)");
+        List<String> gaps = new ArrayList<>();
+        if (leaseIn(options).compareTo(OUTLASTS_RESTART) < 0) {
+            gaps.add("whether a held lock survives a restart (use a lease that outlasts it)");
         }
-        return leaseIn(options).compareTo(OUTLASTS_RESTART) < 0
-                ? List.of("whether a held lock survives a restart (use a lease that outlasts it)")
-                : List.of();
+        gaps.add(
+                FinalGrants.awaits(leaseIn(options))
+                        ? "whether a lease ends, unless a fault left a lock unreleased"
+                        : "whether a lease ends (use one of at most " + FinalGrants.LEASE_MAX.toSeconds() + " s)");
+        gaps.add("whether a release frees the lock before its lease ends");
+        return gaps;
     }
 }

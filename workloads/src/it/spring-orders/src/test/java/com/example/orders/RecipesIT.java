@@ -1,5 +1,6 @@
 package com.example.orders;
 
+import java.util.function.Function;
 import static com.github.kagkarlsson.scheduler.task.schedule.Schedules.fixedDelay;
 import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
 import static java.time.Duration.ZERO;
@@ -73,16 +74,18 @@ class RecipesIT {
     private Chaos lock(Duration atMostFor) {
         jdbc.execute("create table shedlock (name text primary key,"
                 + " lock_until timestamp, locked_at timestamp, locked_by text)");
-        LockProvider provider = new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
-                .withJdbcTemplate(jdbc)
-                .usingDbTime()
-                .build());
+        Function<String, LockProvider> providerOf =
+                owner -> new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
+                        .withJdbcTemplate(jdbc)
+                        .withLockedByValue(owner)
+                        .usingDbTime()
+                        .build());
         var lease = ofSeconds(5);
         Map<String, SimpleLock> held = new ConcurrentHashMap<>();
         return chaos.lock(
                         lease,
                         (lock, owner) -> {
-                            var granted = provider.lock(new LockConfiguration(now(), lock, atMostFor, ZERO));
+                            var granted = providerOf.apply(owner).lock(new LockConfiguration(now(), lock, atMostFor, ZERO));
                             granted.ifPresent(handle -> held.put(owner, handle));
                             return granted.isPresent();
                         },
@@ -106,8 +109,11 @@ class RecipesIT {
         for (String table : tables) {
             String instance = "scheduler " + schedulers.size();
             var invoices = Tasks.recurring("invoices", fixedDelay(ofSeconds(1)))
-                    .execute((task, context) -> job.begin(instance, context.getExecution().executionTime)
-                            .finish());
+                    .execute((task, context) -> {
+                        var run = job.begin(instance, context.getExecution().executionTime);
+                        jdbc.execute("select pg_sleep(0.3)");
+                        run.finish();
+                    });
             start(table, Scheduler.create(jdbc.getDataSource()).startTasks(invoices));
         }
         return chaos.job(job).faults("kill@db").timeLimit(ofSeconds(12));
