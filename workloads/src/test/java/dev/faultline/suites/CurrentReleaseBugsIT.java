@@ -1,5 +1,6 @@
 package dev.faultline.suites;
 
+import java.util.regex.Matcher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,10 +41,11 @@ class CurrentReleaseBugsIT {
         }
     }
 
-    private record Entry(String title, String product, String version, String variables, String command) {
+    /** @param key the product, followed by a number from its second entry on */
+    private record Entry(String key, String title, String product, String version, String variables, String command) {
         @Override
         public String toString() {
-            return product + " " + version;
+            return key + ", " + version;
         }
     }
 
@@ -58,6 +60,7 @@ class CurrentReleaseBugsIT {
             Map.entry("buntdb", new Expected(1, "read balances that sum up to", 5)),
             Map.entry("chroma", new Expected(2, "EOF while parsing", 1)),
             Map.entry("zookeeper", new Expected(1, "replicas still differ", 5)),
+            Map.entry("zookeeper 2", new Expected(1, "older\\s+than\\s+the\\s+last\\s+zxid", 2)),
             Map.entry("bullmq", new Expected(1, "write was duplicated", 1)),
             Map.entry("kinto", new Expected(1, "is not linearizable", 1)),
             Map.entry("etcd", new Expected(1, "fatal error: fault", 1, List.of("SIGBUS: bus error"))));
@@ -67,14 +70,20 @@ class CurrentReleaseBugsIT {
 
     private static List<Entry> entries() {
         String page = Manual.text(Path.of("docs/reference/findings.md"));
-        return ENTRY.matcher(page.substring(page.indexOf("\n## Bugs in current releases")))
-                .results()
-                .map(entry -> new Entry(entry.group(1), entry.group(2), entry.group(3), entry.group(4), entry.group(5)))
-                .toList();
+        Matcher entry = ENTRY.matcher(page.substring(page.indexOf("\n## Bugs in current releases")));
+        Map<String, Integer> counts = new HashMap<>();
+        List<Entry> entries = new ArrayList<>();
+        while (entry.find()) {
+            String product = entry.group(2);
+            int number = counts.merge(product, 1, Integer::sum);
+            String key = number == 1 ? product : product + " " + number;
+            entries.add(new Entry(key, entry.group(1), product, entry.group(3), entry.group(4), entry.group(5)));
+        }
+        return entries;
     }
 
     static Stream<Entry> selected() {
-        return entries().stream().filter(entry -> entry.product().contains(System.getProperty("faultline.rows", "")));
+        return entries().stream().filter(entry -> entry.key().contains(System.getProperty("faultline.rows", "")));
     }
 
     /** Runs a script that builds an image. Its path is relative to the top of the checkout. */
@@ -108,7 +117,7 @@ class CurrentReleaseBugsIT {
 
     @Test
     void every_entry_has_a_symptom_and_builds_the_version_in_its_title() {
-        assertThat(entries()).extracting(Entry::product).containsExactlyInAnyOrderElementsOf(EXPECTED.keySet());
+        assertThat(entries()).extracting(Entry::key).containsExactlyInAnyOrderElementsOf(EXPECTED.keySet());
         assertThat(entries()).allSatisfy(entry -> assertThat(entry.title()).contains(" " + entry.version() + ":"));
     }
 
@@ -116,7 +125,7 @@ class CurrentReleaseBugsIT {
     @MethodSource("selected")
     void the_command_shows_the_symptom(Entry entry) throws IOException, InterruptedException {
         buildImage("workloads/published-bugs/build-image", entry.product(), entry.version());
-        Expected expected = EXPECTED.get(entry.product());
+        Expected expected = EXPECTED.get(entry.key());
 
         Harness run = start(entry);
         for (int tries = 2; run.exitCode() != expected.exitCode() && tries <= expected.tries(); tries++) {
