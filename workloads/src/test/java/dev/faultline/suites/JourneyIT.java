@@ -160,6 +160,14 @@ class JourneyIT {
     }
 
     @Test
+    void a_step_that_fails_without_a_fault_is_a_mistake_in_the_setup() throws IOException, InterruptedException {
+        Harness run = run(compose().replace("GET /notes/new,", "GET /notes/none,"), "none", SEARCH, 2);
+
+        assertThat(run.verdict().causes().get(0).code()).isEqualTo("journey-fails");
+        assertThat(run.output()).contains("the setup is wrong", "at step 3", "Correct that step");
+    }
+
+    @Test
     void a_known_symptom_mutes_only_its_own_finding() throws IOException, InterruptedException {
         String known = "known: {'%s': {reason: ticket 12, fault: race}}";
 

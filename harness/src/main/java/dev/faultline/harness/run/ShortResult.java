@@ -198,6 +198,7 @@ final class ShortResult {
         addWhole(Priority.VERDICT, "UNKNOWN  " + diagnosis.headline());
         add(Priority.HIGH, diagnosis.numbered(Diagnosis.Item::title).limit(1));
         add(Priority.MEDIUM, diagnosis.numbered(Diagnosis.Item::title).skip(1));
+        add(Priority.HIGH, VerdictDetailLines.logError(verdict).stream());
         add(
                 Priority.LOW,
                 verdict.clauses(Role::isInStory).stream()

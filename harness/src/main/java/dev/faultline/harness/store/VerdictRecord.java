@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param notChecked what a valid verdict does not cover, as short phrases
  * @param claims what a valid verdict claims, and what became of each claim; empty in files of release 0.5 and older
  * @param clue of an invalid run, the sentence of the story that says most about the cause
- * @param logError of an invalid run, a sentence on the commonest error that the logs have only since the first fault
+ * @param logError of an invalid run or an outage, a sentence on the commonest error that the logs have only since the first fault
  * @param clauses the statements from which {@code sentence}, {@code story} and {@code notChecked} are printed; if there are none, as in
  *     files of release 0.7 and older, they are recovered from those three
  */

@@ -82,6 +82,16 @@ public final class JourneyLog {
         return List.copyOf(last.values());
     }
 
+    /** Whether the run ended before any trial, with an undisturbed replay that could not go on. */
+    public boolean failsWithoutFaults() {
+        return !hasTrials()
+                && replays.values().stream()
+                        .reduce((earlier, later) -> later)
+                        .filter(last -> last.role() == Role.REHEARSAL || last.role() == Role.HEALTHY)
+                        .filter(last -> last.latest().reply().stopsReplay())
+                        .isPresent();
+    }
+
     public boolean hasTrials() {
         return trials > 0;
     }

@@ -89,6 +89,11 @@ public record JourneyReply(
         return delivery == Delivery.ANSWERED;
     }
 
+    /** Whether there was no status, or a later step lacks a value, so that the replay cannot go on. */
+    public boolean stopsReplay() {
+        return status == 0 || (isAnswered() && !problem.isEmpty());
+    }
+
     public boolean isUnsendable() {
         return delivery == Delivery.UNSENDABLE;
     }

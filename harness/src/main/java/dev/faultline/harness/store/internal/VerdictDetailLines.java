@@ -26,13 +26,17 @@ public final class VerdictDetailLines {
     public static List<String> leads(VerdictRecord verdict) {
         return Stream.of(
                         Optional.ofNullable(verdict.clue()).map(clue -> "best clue: " + clue),
-                        Optional.ofNullable(verdict.logError()).map(error -> "commonest new error: " + error),
+                        logError(verdict),
                         verdict.causes().stream()
                                 .findFirst()
                                 .map(VerdictRecord.Reason::group)
                                 .map(group -> "most likely, " + group.sentence()))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    public static Optional<String> logError(VerdictRecord verdict) {
+        return Optional.ofNullable(verdict.logError()).map(error -> "commonest new error: " + error);
     }
 
     /** The leads, these lines of the story, the claims and the advice. */

@@ -54,8 +54,7 @@ final class JourneyLearning {
 
     private void requireAnswer(int position, JourneyReply reply) {
         Step step = outline.at(position);
-        boolean lacksValue = reply.isAnswered() && !reply.problem().isEmpty();
-        if (reply.status() == 0 || lacksValue) {
+        if (reply.stopsReplay()) {
             throw new SearchEnded("the journey fails without any fault at " + step.title() + ": " + reply.problem());
         }
     }

@@ -43,6 +43,7 @@ final class CallPointRules {
                 : CallPointsRecord.read(run.folder())
                         .map(search -> check(
                                 search,
+                                JourneyRules.failsWithoutFaults(run) ? Cause.JOURNEY_FAILS : Cause.CALLS_UNTRIED,
                                 guilty -> RegressionTestPrinter.print(
                                         guilty.trap(),
                                         run.test().workload(),
@@ -50,14 +51,16 @@ final class CallPointRules {
                         .orElseGet(() -> List.of(untried("the run has no result of its call-point search")));
     }
 
-    static List<RuleResult> check(CallPointsRecord search, Function<Suspect, String> testOf) {
+    /** @param ifUnfinished the cause of a search that ended early without a violation */
+    static List<RuleResult> check(CallPointsRecord search, Cause ifUnfinished, Function<Suspect, String> testOf) {
         List<RuleResult> results = new ArrayList<>();
         Violation violation = search.violation();
         if (violation != null) {
             results.add(untried("the search ended early, because " + violation.sentence()));
             results.addAll(blame(search, violation, testOf));
         } else if (search.unfinished() != null) {
-            results.add(untried("the search ended early, because " + search.unfinished()));
+            results.add(new RuleResult.Doubt(
+                    ifUnfinished, TerminalSanitizer.line("the search ended early, because " + search.unfinished())));
         } else {
             results.addAll(coverage(search));
         }

@@ -34,6 +34,7 @@ enum Cause {
     // No other cause can explain these, and they can look like an outage.
     RULE_FAILED(SETUP, "If the exception is not from your own plug-in, please report it as a bug in Faultline."),
     UNREAD_REPLIES(SETUP, "Correct the client's declaration so that it covers this reply, and run the test again."),
+    JOURNEY_FAILS(SETUP, "Correct that step of the journey. It must work on empty volumes, and in every replay."),
     CAPPED_LIST(SETUP, CappedList.REMEDY),
     UNREADABLE_HISTORY(
             SETUP, "The checker does not understand an operation or its result. Correct what the client returns."),

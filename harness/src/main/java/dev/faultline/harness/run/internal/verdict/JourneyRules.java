@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import dev.faultline.checkers.internal.journey.JourneyAnalysis;
 import dev.faultline.checkers.internal.journey.JourneyAnalysis.UnjudgedTrials;
 import dev.faultline.checkers.internal.journey.JourneyFinding;
+import dev.faultline.checkers.internal.journey.JourneyLog;
 import dev.faultline.checkers.internal.journey.JourneyOutline.Step;
 import dev.faultline.checkers.internal.journey.TrialAssessment.State;
 import dev.faultline.harness.client.internal.ReplaysJourney;
@@ -29,6 +30,13 @@ final class JourneyRules {
                         .flatMap(List::stream)
                         .toList())
                 .orElse(List.of());
+    }
+
+    static boolean failsWithoutFaults(StoredRun run) {
+        return run.workload() instanceof ReplaysJourney
+                && JourneyLog.of(run.window().history())
+                        .filter(JourneyLog::failsWithoutFaults)
+                        .isPresent();
     }
 
     private static List<RuleResult> findings(JourneyAnalysis analysis, LaunchRecord launch) {

@@ -18,6 +18,7 @@ import dev.faultline.harness.run.internal.verdict.analysis.ResultsEdn;
 import dev.faultline.harness.run.internal.verdict.analysis.ServiceNameRewriter;
 import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.run.internal.verdict.analysis.VerdictRecordFactory;
+import dev.faultline.harness.store.CauseGroup;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.MetricsRecord;
@@ -65,7 +66,9 @@ public final class VerdictWriter {
         if (outcome instanceof Valid) {
             hints.addAll(unlessFailing(() -> ErrorReplyRemarks.of(run), List.of()));
         }
-        Optional<String> logError = outcome instanceof Invalid
+        boolean didNotServe = !run.faults().faults().isEmpty()
+                && causes.stream().limit(1).anyMatch(cause -> cause.group() == CauseGroup.SYSTEM);
+        Optional<String> logError = outcome instanceof Invalid || didNotServe
                 ? unlessFailing(
                         () -> PostFaultErrorFinder.commonest(run.folder(), test, run.faults(), Excerpts::line),
                         Optional.empty())

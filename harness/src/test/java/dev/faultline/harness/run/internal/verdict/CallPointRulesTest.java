@@ -29,6 +29,7 @@ class CallPointRulesTest {
         return CallPointRules.check(
                 new CallPointsRecord(
                         Map.of(), List.of(), List.of(), List.of(trials), List.of(), unfinished, violation, null),
+                Cause.CALLS_UNTRIED,
                 Suspect::trap);
     }
 
@@ -65,7 +66,8 @@ class CallPointRulesTest {
                 null,
                 new CallPointsRecord.Extent(8, true, true, Map.of()));
 
-        assertThat(CallPointRules.check(search, Suspect::trap).toString())
+        assertThat(CallPointRules.check(search, Cause.CALLS_UNTRIED, Suspect::trap)
+                        .toString())
                 .contains(
                         "1 trial at 1 of 8 call points, around the writes",
                         "faults at reads",

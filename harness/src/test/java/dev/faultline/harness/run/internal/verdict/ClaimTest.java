@@ -226,6 +226,16 @@ class ClaimTest {
     }
 
     @Test
+    void an_outage_has_the_commonest_new_error_too() throws IOException {
+        VerdictRecord verdict = run.log("2026-11-22T12:00:04Z ERROR relation orders does not exist\n")
+                .down(3000, 6000)
+                .verdict(directory);
+
+        assertThat(verdict.verdict()).isEqualTo("unknown");
+        assertThat(verdict.logError()).contains("relation orders does not exist");
+    }
+
+    @Test
     void a_crash_is_recognized_whatever_its_wording() throws IOException {
         run.file(folder -> {
             FaultsRecord old = Json.read(folder.faults(), FaultsRecord.class);

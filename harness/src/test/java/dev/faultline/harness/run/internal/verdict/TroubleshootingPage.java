@@ -133,6 +133,7 @@ final class TroubleshootingPage {
             case CHECKER_LIMIT -> "The checker ran out of time or memory.";
             case DISK_UNUSED -> "A run with disk faults saw no change in any data directory.";
             case FAULTS_REFUSED -> "Kubernetes refused every fault.";
+            case JOURNEY_FAILS -> "A [journey](../your-system/journeys.md) failed before any fault.";
             case CAPPED_LIST -> "The list [seems capped](../your-system/http.md#pagination).";
             case UNHEALTHY_START ->
                 "Over a tenth of one kind of request (`--max-errors`) failed before any fault. If none was served, the run ends after the warm-up.";

@@ -203,7 +203,7 @@ public final class StackObserver {
         boolean hasCalls = TestsDraft.hasCalls(seen.groups());
         boolean hasSet = clients.hasSet();
         if (!hasSet) {
-            clients.deriveJourney(requested(stack), hasCalls);
+            clients.deriveJourney(hasCalls);
         }
         ObservedRequest request =
                 new ObservedRequest.WriteAndRead(entry, file.entry().port(), clients);
@@ -211,7 +211,7 @@ public final class StackObserver {
         stack.awaitService(request);
         seen.groups().forEach(group -> pause(stack, group, request, progress));
         if (hasSet) {
-            clients.deriveJourney(requested(stack), hasCalls);
+            clients.deriveJourney(hasCalls);
         }
         unconfirmed = Optional.of(clients).filter(DerivedClients::needsAnotherStart);
         unconfirmed.ifPresent(

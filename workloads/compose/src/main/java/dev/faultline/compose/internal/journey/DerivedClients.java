@@ -68,7 +68,7 @@ public final class DerivedClients {
      * @param hasCalls whether the stack has groups, between which the journey's test injects its faults
      * @throws IllegalStateException if there is neither a journey nor another client
      */
-    public void deriveJourney(Node node, boolean hasCalls) {
+    public void deriveJourney(boolean hasCalls) {
         if (file.hasJourney() && !hasCalls) {
             progress.accept("there is no journey, because its test needs calls between services");
         } else if (file.hasJourney()) {
@@ -85,13 +85,10 @@ public final class DerivedClients {
                 > 1) {
             progress.accept("there is no journey, because it needs two writes that have no password");
         }
-        if (set.isEmpty() && journey.filter(found -> !found.needsNewStack()).isPresent()) {
-            prove(node);
-        }
         requireAny();
     }
 
-    /** Whether {@link #confirm} has something to try on a stack with empty volumes. */
+    /** Whether {@link #confirm} has something to try. Only empty volumes show that no step relies on what the user's requests left. */
     public boolean needsAnotherStart() {
         return (set.isPresent() && !isConfirmed) || (journey.isPresent() && !isProved);
     }

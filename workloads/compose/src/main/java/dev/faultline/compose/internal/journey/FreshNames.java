@@ -80,13 +80,14 @@ final class FreshNames {
                 .isPresent();
     }
 
-    /** A header in Base64 can have no placeholder. */
+    /** A header in Base64 can have no placeholder. A name is made fresh in every case of its letters. */
     private boolean isInBasicLogin(RequestField field) {
+        String user = textOf(field) + ":";
         return steps.stream()
                 .map(step -> step.base.headers().getOrDefault("Authorization", ""))
                 .filter(header -> header.matches("Basic ([A-Za-z\\d+/]{4})*([A-Za-z\\d+/]{2}[A-Za-z\\d+/=]=)?"))
                 .map(header -> new String(Base64.getDecoder().decode(header.substring("Basic ".length())), UTF_8))
-                .anyMatch(login -> login.startsWith(textOf(field) + ":"));
+                .anyMatch(login -> login.regionMatches(true, 0, user, 0, user.length()));
     }
 
     private boolean existed(RequestField field, DraftStep step) {

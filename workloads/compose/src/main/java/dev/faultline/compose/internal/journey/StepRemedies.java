@@ -138,7 +138,8 @@ record StepRemedies(DraftReplay replay, ValueSources sources) {
     boolean sendOnce(DraftStep step, TrialExchange earlier) {
         Runnable undo = replay.names().forget(step);
         replay.prepare(step);
-        boolean independent = replay.sources(step).stream().noneMatch(DraftStep::isTested)
+        // The logins are marked only after the last replay.
+        boolean independent = replay.sources(step).stream().noneMatch(one -> one.isTested() && !one.seemsToLogIn())
                 && !step.sent.text().contains(Captures.FRESH);
         if (!independent) {
             undo.run();

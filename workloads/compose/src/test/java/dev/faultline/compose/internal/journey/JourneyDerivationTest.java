@@ -40,7 +40,7 @@ class JourneyDerivationTest {
             clients = new DerivedClients(
                     file, first.node(), new VirtualTime(), Duration.ofMillis(1), printed::add, () -> false);
             clients.deriveSet();
-            clients.deriveJourney(first.node(), true);
+            clients.deriveJourney(true);
         }
         for (starts = 1; clients.needsAnotherStart(); starts++) {
             try (LoopbackApplication next = stack.get()) {
@@ -177,7 +177,7 @@ class JourneyDerivationTest {
     }
 
     @Test
-    void a_journey_that_is_alone_needs_one_start_and_says_how_to_get_the_other_tests() throws IOException {
+    void a_journey_that_is_alone_is_proved_on_empty_volumes_and_says_how_to_get_the_other_tests() throws IOException {
         String section = derive(SCRIPT + """
                 curl -H "$AUTH" api/repos --json '{"name": "draft"}'
                 curl -H "$AUTH" api/repos --json '{"name": "other", "language": "Go"}'
@@ -186,8 +186,21 @@ class JourneyDerivationTest {
                 """, TrackerApplication::new);
 
         assertThat(section).startsWith("client:").contains("journey:").doesNotContain("set:");
-        assertThat(starts).isOne();
+        assertThat(starts).isEqualTo(2);
         assertThat(clients.withoutSet()).last().asString().contains("add --write 'line 3' or --write 'line 4'");
+    }
+
+    @Test
+    void a_thing_whose_name_is_in_a_basic_login_is_created_once() throws IOException {
+        assertThat(journey(SCRIPT + """
+                curl -H "$AUTH" api/repos --json '{"title": "Trip", "name": "trip"}'
+                curl -u trip:%s api/repos/trip/token
+                curl -H "$AUTH" api/repos/trip/labels --json '{"name": "urgent"}'
+                curl -H "$AUTH" api/repos/trip/issues --json '{"title": "A typo"}'
+                curl -H "$AUTH" api/repos/trip
+                """.formatted(PASSWORD), TrackerApplication::new))
+                .containsSubsequence(
+                        "POST /repos {\"title\": \"Trip\", \"name\": \"trip\"}", "once: true", "urgent{fresh}");
     }
 
     @Test

@@ -1,11 +1,14 @@
 package dev.faultline.compose.internal.journey;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import dev.faultline.clients.internal.http.TrialExchange;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -32,6 +35,12 @@ final class TrackerApplication extends LoopbackApplication {
                             && given.path("username").asText().equals("ann")
                     ? new Answer(200, "{\"token\": \"" + token + "\"}")
                     : new Answer(401, "{}");
+        } else if (request.matches("GET /repos/[^/]+/token")) {
+            String name = request.split("/", -1)[2];
+            String login = "Basic " + Base64.getEncoder().encodeToString((name + ":" + PASSWORD).getBytes(UTF_8));
+            boolean known = repos.containsKey(name)
+                    && login.equals(exchange.getRequestHeaders().getFirst("Authorization"));
+            return new Answer(known ? 200 : 401, "{}");
         } else if (!("Bearer " + token).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
             return new Answer(401, "{}");
         } else if ((key != null && !used.add(key))

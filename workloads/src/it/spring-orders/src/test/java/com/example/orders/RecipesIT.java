@@ -1,6 +1,5 @@
 package com.example.orders;
 
-import java.util.function.Function;
 import static com.github.kagkarlsson.scheduler.task.schedule.Schedules.fixedDelay;
 import static dev.faultline.harness.junit.ChaosAssertions.assertThat;
 import static java.time.Duration.ZERO;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -85,7 +85,8 @@ class RecipesIT {
         return chaos.lock(
                         lease,
                         (lock, owner) -> {
-                            var granted = providerOf.apply(owner).lock(new LockConfiguration(now(), lock, atMostFor, ZERO));
+                            var granted =
+                                    providerOf.apply(owner).lock(new LockConfiguration(now(), lock, atMostFor, ZERO));
                             granted.ifPresent(handle -> held.put(owner, handle));
                             return granted.isPresent();
                         },
@@ -108,12 +109,11 @@ class RecipesIT {
         RecurringJob job = RecurringJob.atMostOnce(ofSeconds(1));
         for (String table : tables) {
             String instance = "scheduler " + schedulers.size();
-            var invoices = Tasks.recurring("invoices", fixedDelay(ofSeconds(1)))
-                    .execute((task, context) -> {
-                        var run = job.begin(instance, context.getExecution().executionTime);
-                        jdbc.execute("select pg_sleep(0.3)");
-                        run.finish();
-                    });
+            var invoices = Tasks.recurring("invoices", fixedDelay(ofSeconds(1))).execute((task, context) -> {
+                var run = job.begin(instance, context.getExecution().executionTime);
+                jdbc.execute("select pg_sleep(0.3)");
+                run.finish();
+            });
             start(table, Scheduler.create(jdbc.getDataSource()).startTasks(invoices));
         }
         return chaos.job(job).faults("kill@db").timeLimit(ofSeconds(12));
