@@ -15,18 +15,21 @@ public final class Outages {
             "no-progress", "availability: no failover",
             "lost-redundancy", "availability: lost redundancy");
 
+    /** Missing data gives UNKNOWN if it came late, or if the other replicas could not be read. */
+    private static final Map<Ending, String> AFTER_CATCH_UP = Map.of(
+            Ending.DAMAGE, "availability: outage after a catch-up",
+            Ending.LOSS, "availability: data missing after a catch-up");
+
     private Outages() {}
 
     /** The same for a round. A catch-up search judges only safety, but an outage that one trap causes on a fresh cluster too is certain. */
     static List<String> orViolations(VerdictRecord verdict, RoundObservations observed) {
         List<String> symptoms = orViolations(verdict);
-        boolean confirmed = observed.catchUps().map(CatchUpsRecord::guilty).isPresent()
-                && observed.pointSearch()
-                        .filter(search -> search.record().ending() == Ending.DAMAGE)
-                        .isPresent();
-        return symptoms.isEmpty() && verdict.kind() == VerdictKind.UNKNOWN && confirmed
-                ? List.of("availability: outage after a catch-up")
-                : symptoms;
+        boolean confirmed = observed.catchUps().map(CatchUpsRecord::guilty).isPresent();
+        if (!symptoms.isEmpty() || verdict.kind() != VerdictKind.UNKNOWN || !confirmed) {
+            return symptoms;
+        }
+        return observed.pointSearch().map(search -> AFTER_CATCH_UP.get(search.record().ending())).stream().toList();
     }
 
     /** The symptoms of a run's violations, or else those of its outages. An overloaded system may miss any failover. */
