@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A cluster in memory on which a system called staged runs everywhere: the stage for faults, with the flaws that a test gives it. */
-public final class StagedCluster implements Cluster, DeclaresRestartPolicies {
+public class StagedCluster implements Cluster, DeclaresRestartPolicies {
     /** The nodes with a restart policy, and how many restarts it allows. */
     public final Map<String, Integer> restartsAllowed = new HashMap<>();
 

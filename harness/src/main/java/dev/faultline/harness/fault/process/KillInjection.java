@@ -1,5 +1,6 @@
 package dev.faultline.harness.fault.process;
 
+import java.util.TreeSet;
 import static java.util.Objects.requireNonNull;
 
 import dev.faultline.harness.cluster.Node;
@@ -29,7 +30,7 @@ final class KillInjection implements Injection {
     private final List<Node> nodes;
     private final Map<String, Process> victims = new TreeMap<>();
     private final Map<String, Process> successors = new TreeMap<>();
-    private final List<String> survivors = new ArrayList<>();
+    private final SortedSet<String> survivors = new TreeSet<>();
     private final Map<String, String> forced = new ConcurrentSkipListMap<>();
     private final Map<String, String> bypasses = new TreeMap<>();
     private final long from;

@@ -71,13 +71,20 @@ public final class Revival {
     public Optional<Duration> shutDown(Node node, Process process) {
         signal(node, process, "-" + (field.system() instanceof Stoppable system ? system.stopSignal(node) : "TERM"));
         Optional<Duration> grace = field.cluster() instanceof HasPidNamespaces containers
-                ? containers.gracePeriod(node)
+                ? containers.gracePeriod(node).or(() -> graceAmongFaults(containers, node))
                 : Optional.empty();
         boolean killed = grace.isPresent()
                 && !Await.until(field.clock(), grace.get(), POLL, () -> !runs(node))
                 && HasProcessSupervisor.signal(field.cluster(), node, process.pid(), "-KILL")
                         .ok();
         return killed ? grace : Optional.empty();
+    }
+
+    /** A built-in server has no grace period, but may wait without end for peers that another fault has taken away, as Kafka does. */
+    private Optional<Duration> graceAmongFaults(HasPidNamespaces containers, Node node) {
+        return containers.hasNamespace(node) || field.others().active().isEmpty()
+                ? Optional.empty()
+                : Optional.of(field.timeout(EXIT_TIMEOUT));
     }
 
     /** The words of a proof for a shutdown that outlasted its grace period. */

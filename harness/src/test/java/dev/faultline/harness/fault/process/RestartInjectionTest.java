@@ -1,5 +1,9 @@
 package dev.faultline.harness.fault.process;
 
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
+import dev.faultline.harness.fault.OtherFaults;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,6 +41,44 @@ class RestartInjectionTest {
     void a_process_that_does_not_end_when_asked_is_none() {
         cluster.host("n3").survivesKill = true;
         assertThat(evidenceOf(new Terminate(TWO)).proved()).isFalse();
+    }
+
+    /** Built-in servers in Faultline's own containers. */
+    private static final class BuiltInNodes extends StagedCluster implements HasPidNamespaces {
+        BuiltInNodes() {
+            super(3);
+        }
+
+        @Override
+        public boolean hasNamespace(Node node) {
+            return false;
+        }
+
+        @Override
+        public void awaitStart(Node node) {}
+
+        @Override
+        public Optional<Duration> gracePeriod(Node node) {
+            return Optional.empty();
+        }
+    }
+
+    private record Overlapping(List<Fault> active, List<Fault> met) implements OtherFaults {}
+
+    @Test
+    void a_built_in_server_that_does_not_shut_down_during_another_fault_is_killed() {
+        StagedCluster nodes = new BuiltInNodes();
+        nodes.host("n2").endsOnInterrupt = true;
+        Fault stop = new Terminate(new TreeSet<>(List.of("n2")));
+        List<Fault> others = List.of(new Kill(new TreeSet<>(List.of("n1", "n3"))));
+        assertThat(nodes.evidenceOf(stop, Duration.ZERO, () -> {}).proved()).isFalse();
+
+        Injection injection = stop.inject(nodes.field.among(new Overlapping(others, others)));
+        injection.observe();
+        injection.heal();
+
+        assertThat(injection.evidence().proved()).isTrue();
+        assertThat(injection.evidence().summary()).startsWith("n2 did not shut down within its grace period of 15 s");
     }
 
     @Test
