@@ -31,14 +31,14 @@ class CatchUpBugsIT {
                     "3.9.1",
                     "3.9.4",
                     "kill-both create version-#/log.# 1 during catch-up-20+alone",
-                    "set: lost"),
+                    "acknowledged elements were lost"),
             new Bug(
                     "ZOOKEEPER-4925",
                     "zookeeper/five.yaml",
                     "3.9.3",
                     "3.9.4",
                     "none during catch-up-20+laggard",
-                    "set: missing"),
+                    "lacks \\d+ acknowledged elements"),
             new Bug(
                     "etcd 13494",
                     "etcd/compose.yaml",
@@ -52,7 +52,7 @@ class CatchUpBugsIT {
                     "3.5.22",
                     "3.5.23",
                     "defragment rename etcd/member/snap/db 1 during catch-up-600+cut+restart",
-                    "set: (lost|missing)|failed to recover v3 backend|Page expected"));
+                    "acknowledged elements|failed to recover v3 backend|Page expected"));
 
     @TempDir
     Path results;

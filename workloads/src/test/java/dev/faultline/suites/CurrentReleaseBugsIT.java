@@ -1,6 +1,5 @@
 package dev.faultline.suites;
 
-import java.util.regex.Matcher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class CurrentReleaseBugsIT {
     private static final Pattern ENTRY = Pattern.compile(
-            "(?ms)^### ([^\n]+).*?^workloads/published-bugs/build-image (?!jobs )(\\S+) (\\S+)\n([^\n]*?)\\./faultline ([^\n]+)");
+            "(?m)^### ([^\n]+)\n(?:(?!### ).*\n)*?workloads/published-bugs/build-image (?!jobs )(\\S+) (\\S+)\n([^\n]*?)\\./faultline ([^\n]+)");
 
     /**
      * A command that depends on timing may pass, and then runs again, up to {@code tries} times in all.

@@ -1,6 +1,5 @@
 package dev.faultline.harness.fault.process;
 
-import java.util.TreeSet;
 import static java.util.Objects.requireNonNull;
 
 import dev.faultline.harness.cluster.Node;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 

@@ -1,18 +1,18 @@
 package dev.faultline.harness.fault.process;
 
-import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.cluster.internal.HasPidNamespaces;
-import dev.faultline.harness.fault.OtherFaults;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.OtherFaults;
 import dev.faultline.harness.fault.StagedCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

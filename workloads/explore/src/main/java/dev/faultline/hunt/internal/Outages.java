@@ -29,7 +29,11 @@ public final class Outages {
         if (!symptoms.isEmpty() || verdict.kind() != VerdictKind.UNKNOWN || !confirmed) {
             return symptoms;
         }
-        return observed.pointSearch().map(search -> AFTER_CATCH_UP.get(search.record().ending())).stream().toList();
+        return observed
+                .pointSearch()
+                .map(search -> AFTER_CATCH_UP.get(search.record().ending()))
+                .stream()
+                .toList();
     }
 
     /** The symptoms of a run's violations, or else those of its outages. An overloaded system may miss any failover. */

@@ -178,7 +178,8 @@ class CatchUpRoundPlannerTest {
         assertThat(Outages.orViolations(
                         unknown, searched("unknown", Ending.DAMAGE, TRAP).observed()))
                 .containsExactly("availability: outage after a catch-up");
-        assertThat(Outages.orViolations(unknown, searched("unknown", Ending.LOSS, TRAP).observed()))
+        assertThat(Outages.orViolations(
+                        unknown, searched("unknown", Ending.LOSS, TRAP).observed()))
                 .containsExactly("availability: data missing after a catch-up");
         assertThat(Outages.orViolations(
                         unknown, searched("unknown", Ending.DAMAGE, null).observed()))
