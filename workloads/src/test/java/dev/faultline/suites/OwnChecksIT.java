@@ -55,16 +55,20 @@ class OwnChecksIT {
         return run;
     }
 
-    private void findsOnlyTheDoubleCharge(String settings) throws IOException, InterruptedException {
+    private void passesTheSoundService(String settings) throws IOException, InterruptedException {
         // Only the load gets replies, so the proof of the second fault shows that it passes the proxy for clients.
         Harness sound = run(0, settings, PAUSE + ",reply:client");
-        environment.put("KEYS", "fresh");
-        Harness broken = run(1, settings, PAUSE);
 
         assertThat(sound.verdict().sentence()).contains("\"no double charge\", \"orders exist\" held");
         assertThat(sound.verdict().claims())
                 .flatExtracting(ClaimRecord::seenToFail)
                 .containsExactly("no double charge");
+    }
+
+    private void findsOnlyTheDoubleCharge(String settings) throws IOException, InterruptedException {
+        environment.put("KEYS", "fresh");
+        Harness broken = run(1, settings, PAUSE);
+
         assertThat(Symptoms.of(broken.verdict())).containsExactly("checks: \"no double charge\"");
         assertThat(broken.folder().report()).content().contains("\"label\":\"check false", "traffic of shoppers");
         String stored = Files.readString(CheckResultRecord.in(broken.folder()));
@@ -76,6 +80,12 @@ class OwnChecksIT {
     @Test
     void pytest_in_a_service_finds_the_double_charge() throws IOException, InterruptedException {
         findsOnlyTheDoubleCharge("x-faultline: {}");
+    }
+
+    @Test
+    @Tag("slow")
+    void pytest_in_a_service_passes_the_sound_service() throws IOException, InterruptedException {
+        passesTheSoundService("x-faultline: {}");
     }
 
     @Test
@@ -96,7 +106,9 @@ class OwnChecksIT {
         assertThat(k6.resolve("bin/k6")).as("%s", said).exists();
         environment.put("PATH", k6.resolve("bin") + ":" + System.getenv("PATH"));
 
-        findsOnlyTheDoubleCharge(Files.readString(EXAMPLE.resolve("k6.yaml")));
+        String settings = Files.readString(EXAMPLE.resolve("k6.yaml"));
+        passesTheSoundService(settings);
+        findsOnlyTheDoubleCharge(settings);
     }
 
     @Test

@@ -45,6 +45,7 @@ class RedundancyIT {
     }
 
     @Test
+    @Tag("slow")
     void a_replica_that_no_longer_counts_is_named_and_a_sound_one_passes() throws IOException, InterruptedException {
         assertThat(start("left-behind", 2, RUN + LAG).verdict().sentence()).contains("the quorum cannot rely on c:");
         assertThat(start("", 0, RUN + LAG).verdict().claims())
