@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.store.VerdictRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A kill must find something to lose in a store that keeps everything in memory, and never answers its first two writes. */
 @ExtendWith(Containers.class)
+@Tag("slow")
 class CrossedStateIT {
     private static final String STORE = """
             use IO::Socket::INET;

@@ -24,6 +24,7 @@ class LifecycleIT {
     Path results;
 
     @Test
+    @Tag("slow")
     void a_killed_harness_leaves_a_run_that_can_be_judged_and_the_next_start_sweeps_it_but_not_a_live_one()
             throws Exception {
         Path others = Files.createDirectories(results.resolve("others"));

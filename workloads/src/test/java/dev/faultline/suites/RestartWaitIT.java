@@ -11,6 +11,7 @@ import dev.faultline.harness.run.Console;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
 
 /** The block of a kill ends when the container is ready by its own measure, and not as soon as it listens. */
 @ExtendWith(Containers.class)
+@Tag("slow")
 class RestartWaitIT {
     /** It listens at once, and is ready two seconds later. Like PostgreSQL, it says so twice at its first start. */
     private static final String SERVER = """

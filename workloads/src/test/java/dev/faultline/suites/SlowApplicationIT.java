@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs without a rate, clients or a timeout, on a sound list that works on one request at a time. */
 @ExtendWith(Containers.class)
+@Tag("slow")
 class SlowApplicationIT {
     private static final String SERVER = """
         use IO::Socket::INET;
@@ -99,7 +100,6 @@ class SlowApplicationIT {
     }
 
     @Test
-    @Tag("slow")
     void a_comparison_has_the_load_that_its_baseline_measured() throws IOException {
         String stack = stack("0.1 20", "/items", "/{offset}");
         run(stack, "");
@@ -116,7 +116,6 @@ class SlowApplicationIT {
 
     /** The pages together take longer than the timeout. */
     @Test
-    @Tag("slow")
     void given_values_stay_and_each_page_has_the_timeout() throws IOException {
         Terminal.Ended ended =
                 run(stack("0.1 10", "/items", "/{offset}"), "--rate 9 --concurrency 1 --op-timeout 500ms");
@@ -128,7 +127,6 @@ class SlowApplicationIT {
     }
 
     @Test
-    @Tag("slow")
     void a_request_that_is_never_served_ends_the_run_before_any_fault() throws IOException {
         Terminal.Ended ended = run(stack("0 20", "/typo", "/{offset}"), "--recovery-time 1s");
 
@@ -140,7 +138,6 @@ class SlowApplicationIT {
     }
 
     @Test
-    @Tag("slow")
     void the_check_finds_a_cap_of_a_hundred_rows_on_a_slow_service() throws IOException {
         Terminal.Ended ended = Terminal.run("init", "--check", stack("0.1 100", "/items", "/0"));
 

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs that prove nothing end UNKNOWN and say why. */
 @ExtendWith(Containers.class)
+@Tag("slow")
 class VacuousRunIT {
 
     @TempDir
     Path results;
 
     @Test
-    @Tag("slow")
     void a_run_in_which_no_operation_succeeds_is_unknown() throws Exception {
         Harness run = Harness.run(results, "run", "--nodes=3", "--op-timeout=1ms", "--rate=20", "--time-limit=5");
         assertThat(run.exitCode()).isEqualTo(2);

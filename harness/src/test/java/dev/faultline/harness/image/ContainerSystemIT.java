@@ -29,6 +29,7 @@ import org.testcontainers.images.builder.Transferable;
 
 /** A container as a user of Testcontainers describes it, on nodes. */
 @ExtendWith(Containerized.class)
+@Tag("slow")
 class ContainerSystemIT {
     private static final int PORT = 2379;
     private static final Options NONE = Options.resolve(List.of(), Map.of());
@@ -74,7 +75,6 @@ class ContainerSystemIT {
 
     @ParameterizedTest
     @EnumSource(names = "LOG", mode = EnumSource.Mode.EXCLUDE)
-    @Tag("slow")
     void the_other_wait_strategies_work_too(Until until) throws Exception {
         it_serves_when_its_wait_strategy_says_so_also_after_a_kill(until);
     }

@@ -61,6 +61,7 @@ class ImageKindsIT {
     }
 
     @Test
+    @Tag("slow")
     void the_health_check_of_an_image_is_performed_when_it_is_asked_for() throws IOException {
         SystemUnderTest system = image("""
             HEALTHCHECK --interval=1h CMD echo asked >> /tmp/asked && test -e /tmp/well
@@ -146,6 +147,7 @@ class ImageKindsIT {
     }
 
     @Test
+    @Tag("slow")
     void an_image_of_one_static_binary_is_killed_and_comes_back() {
         SystemUnderTest system = Systems.of("binary", node -> new OneBinary())
                 .ports(Ports.client(3000))

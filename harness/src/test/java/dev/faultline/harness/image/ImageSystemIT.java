@@ -17,11 +17,13 @@ import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An image that knows nothing of nodes, on nodes. */
 @ExtendWith(Containerized.class)
+@Tag("slow")
 class ImageSystemIT {
     private static final int PORT = 2379;
     private static final Options NONE = Options.resolve(List.of(), Map.of());

@@ -93,6 +93,7 @@ class ProcessNamespaceIT {
     }
 
     @Test
+    @Tag("slow")
     void faults_reach_a_daemon_below_a_process_1_that_ignores_sigterm() {
         start(running("(setsid " + SERVER + " &); exec sleep 600 > /proc/1/fd/1"));
 

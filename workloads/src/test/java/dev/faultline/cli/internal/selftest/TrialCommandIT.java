@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -52,6 +53,7 @@ class TrialCommandIT {
     Path results;
 
     @Test
+    @Tag("slow")
     void what_was_planted_is_found_and_nobody_else_is_accused() throws Exception {
         List<BugTrial> bugs = new ArrayList<>();
         List<String> words =

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,7 @@ class StartupIT {
     }
 
     @Test
+    @Tag("slow")
     void an_image_that_ends_is_told_with_its_last_words() {
         SystemUnderTest image = Systems.of("program", node -> new Image())
                 .ports(Ports.client(2379))
