@@ -16,7 +16,7 @@
   <properties>
     <faultline.module>dev.faultline.harness</faultline.module>
     <!-- A third of the time goes to runs in memory on real time, which mostly wait. -->
-    <faultline.testJvms>4</faultline.testJvms>
+    <faultline.testJvms>3</faultline.testJvms>
   </properties>
 
   <dependencies>
