@@ -20,14 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The services of one file see the same under Faultline as under Docker Compose. */
 @ExtendWith(Containers.class)
-@Tag("slow")
 class ComposeOracleIT {
     private static final String COMPOSE = System.getenv().getOrDefault("FAULTLINE_TEST_COMPOSE", "");
     private static final Path FILE = Path.of("src/test/resources/dev/faultline/suites/oracle/compose.yaml")
