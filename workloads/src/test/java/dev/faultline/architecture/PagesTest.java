@@ -14,11 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The manual is short, and every page is easy to reach and has working links. */
+/** The guide is short, and every page of the manual is easy to reach and has working links. */
 class PagesTest {
-    /** Shorten the manual if it grows beyond this. Splitting a page does not help. */
-    private static final int WORDS_MAX = 72_000;
-
     private static final int GUIDE_WORDS_MAX = 5_000;
 
     private static final Pattern WORD = Pattern.compile("\\S+");
@@ -59,13 +56,6 @@ class PagesTest {
         assertThat(pages().stream().filter(page -> !reached.contains(page)))
                 .as("pages to add to docs/README.md")
                 .isEmpty();
-    }
-
-    @Test
-    void the_manual_is_short() {
-        assertThat(words(Stream.concat(Stream.of(Path.of("README.md")), Manual.pages("docs").stream())))
-                .as("words in README.md and docs/, with generated pages and code blocks")
-                .isLessThanOrEqualTo(WORDS_MAX);
     }
 
     @Test

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every simulated failure that releases 0.1 to 0.7 stored is reproduced byte for byte: the same timing, faults and final reads. */
+/** Every simulated failure that releases 0.1 to 0.8 stored is reproduced byte for byte: the same timing, faults and final reads. */
 class ReplayedFromReleaseTest {
     private static final List<RunFolder> FAILURES = new ArrayList<>();
 
     @BeforeAll
     static void unpack(@TempDir Path results) throws IOException {
-        for (String release : List.of("0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "0.7")) {
+        for (String release : List.of("0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "0.7", "0.8")) {
             StoredRelease.unpack(release, results.resolve(release)).stream()
                     .filter(run -> Files.exists(run.recipe()))
                     .forEach(FAILURES::add);

@@ -8,7 +8,9 @@ import dev.faultline.harness.serve.ResultsServer;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.internal.CatchUpsRecord;
 import dev.faultline.harness.store.internal.TestHistory;
+import dev.faultline.harness.store.internal.TestHistoryEntry;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.internal.HuntRecord;
@@ -26,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,7 @@ import picocli.CommandLine;
  * and in containers: on etcd, with a sweep of crash points, with own checks and load, and through {@code ChaosContainers}.
  * Release 0.6 also ran a night of named tests with mutes, crash images, own checks, and five broken services that it wrongly passed.
  * Release 0.7 also ran a hunt on a cluster, and a search of call points in a Compose section that {@code init --requests} wrote.
+ * Release 0.8 also ran a search of catch-ups on etcd, and a journey with a finding, once with a mute.
  */
 class StoredByReleaseTest {
     private static final String STALE_READ = "single-leader-register/2026-12-17T21.40.00";
@@ -60,7 +64,10 @@ class StoredByReleaseTest {
         "0.6-containers, 3",
         "0.7, 38",
         "0.7-night, 5",
-        "0.7-containers, 4"
+        "0.7-containers, 4",
+        "0.8, 14",
+        "0.8-night, 5",
+        "0.8-containers, 3"
     })
     void every_run_is_judged_as_it_was(String release, int stored) throws IOException {
         List<RunFolder> runs = StoredRelease.unpack(release, results);
@@ -96,7 +103,8 @@ class StoredByReleaseTest {
         "0.4, single-leader-register/2026-12-31T09.20.07",
         "0.5, single-leader-register/2027-01-01T20.48.58",
         "0.6, single-leader-register/2027-01-02T17.25.45-2",
-        "0.7, single-leader-register/2027-01-04T11.19.38"
+        "0.7, single-leader-register/2027-01-04T11.19.38",
+        "0.8, single-leader-register/2027-01-05T17.53.41"
     })
     void reports_index_and_server_show_all_of_them_whole(String release, String withStory) throws Exception {
         List<RunFolder> runs = StoredRelease.unpack(release, results);
@@ -173,15 +181,16 @@ class StoredByReleaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.6", "0.7"})
-    void named_tests_keep_their_mutes_and_continue_their_history(String release) throws IOException {
+    @CsvSource({"0.6, --option=as-release=0.6", "0.7, --option=as-release=0.7", "0.8,"})
+    void named_tests_keep_their_mutes_and_continue_their_history(String release, String option) throws IOException {
         StoredRelease.unpack(release + "-night", results);
 
         String file = results.resolve("faultline.yaml").toString();
 
         for (String test : List.of("muted-loss", "muted-stale-reads")) {
-            Terminal.Ended ended =
-                    Terminal.run("run", file, test, "--option=as-release=" + release, "--results=" + results);
+            Terminal.Ended ended = Terminal.run(Stream.of("run", file, test, option, "--results=" + results)
+                    .filter(Objects::nonNull)
+                    .toArray(String[]::new));
 
             assertThat(ended.code()).as(ended.toString()).isZero();
             assertThat(ended.out()).anyMatch(line -> line.startsWith("INVALID"));
@@ -243,6 +252,53 @@ class StoredByReleaseTest {
         assertThat(lines).anyMatch(line -> line.matches(test));
         assertThat(String.join(" ", lines).replaceAll(" +", " "))
                 .contains("a rival ran while the reply to api's GET /rows was held; api sent POST /insert twice");
+    }
+
+    @Test
+    void a_journey_keeps_its_finding_and_the_test_that_repeats_it() throws IOException {
+        StoredRelease.unpack("0.8-containers", results);
+        RunFolder journey = new RunFolder(results.resolve("shop-journey/2027-01-05T17.57.45"));
+
+        List<String> lines = Terminal.run("analyze", journey.path().toString()).out();
+
+        assertThat(String.join(" ", lines))
+                .contains("step 3 (GET /orders/{order}) had $.state = \"new\" instead of \"confirmed\"")
+                .contains("{workload: journey, trap: \"reset after web/store PUT /links/* = 200\"");
+        assertThat(journey.report()).content().contains("The journey’s steps", "Call points");
+    }
+
+    @Test
+    void a_section_with_a_journey_and_a_mute_is_read_and_keeps_its_history() throws IOException {
+        StoredRelease.unpack("0.8-containers", results);
+
+        Terminal.Ended ended =
+                Terminal.run("run", results.resolve("shop/compose.yaml").toString(), "muted-journey", "--dry-run");
+
+        assertThat(ended.code()).as(ended.toString()).isZero();
+        assertThat(ended.out()).anyMatch(line -> line.endsWith("journey · single operations · race reset close kill"));
+        TestHistory history = TestHistory.read(results);
+        assertThat(history.warning()).isEmpty();
+        assertThat(history.track("survives-journey").orElseThrow().last().failed())
+                .isTrue();
+        assertThat(history.track("muted-journey").orElseThrow().last().results())
+                .flatExtracting(TestHistoryEntry::muted)
+                .containsExactly("journey: step 2 breaks $.state of step 3");
+    }
+
+    @Test
+    void a_search_of_catch_ups_keeps_its_coverage() throws IOException {
+        StoredRelease.unpack("0.8-containers", results);
+        RunFolder search = new RunFolder(results.resolve("etcd-set/2027-01-05T17.58.23"));
+
+        List<String> lines = Terminal.run("analyze", search.path().toString()).out();
+
+        assertThat(String.join(" ", lines))
+                .contains("1 of 3 catch-ups were interrupted", "34 of 35 points of catch-ups");
+        assertThat(CatchUpsRecord.read(search).orElseThrow().catchUps())
+                .filteredOn(CatchUpsRecord.CatchUp::interrupted)
+                .extracting(CatchUpsRecord.CatchUp::trap)
+                .containsExactly("kill-source middle of message 1 during catch-up-600+cut+restart");
+        assertThat(search.report()).content().contains("Catch-ups of n1");
     }
 
     private static HttpResponse<String> get(URI page) throws IOException, InterruptedException {
