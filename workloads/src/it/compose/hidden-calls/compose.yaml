@@ -15,6 +15,7 @@ services:
   payments: {<<: *service, command: store, expose: ["${PAYMENTS_EXPOSES:-8000}"]}
 x-faultline:
   entry: api
+  outside: "${HOST_PORT:+host-gateway:${HOST_PORT}}"
   groups:
     api: {port: 8000, calls: [db]}
     db: {nodes: [db, standby], port: 8000, quorum: 1}

@@ -1,6 +1,7 @@
 package dev.faultline.harness.image;
 
 import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.HasBackups;
@@ -14,6 +15,7 @@ import dev.faultline.harness.system.Origin;
 import dev.faultline.harness.system.Pausable;
 import dev.faultline.harness.system.Stoppable;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.internal.DeclaresOutside;
 import dev.faultline.harness.system.internal.RunsUserImages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ final class SystemBuilder {
     final NodeLayoutBuilder groups = new NodeLayoutBuilder();
     List<Option> options = List.of();
     boolean processOne;
+    OutsideAccess outside = OutsideAccess.NONE;
     Optional<Once> once = Optional.empty();
     Optional<Before> before = Optional.empty();
     Optional<BackupCommands> backup = Optional.empty();
@@ -71,6 +74,8 @@ final class SystemBuilder {
                 backup,
                 provider));
         clients.putIfAbsent(RunsUserImages.class, (RunsUserImages) () -> RunsUserImages.NONE);
+        OutsideAccess granted = outside;
+        clients.put(DeclaresOutside.class, (DeclaresOutside) () -> granted);
         return CapabilityProxy.of(system, clients, capabilities);
     }
 

@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.cluster.Topology.Member;
 import dev.faultline.harness.cluster.docker.Guest;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.NodeRange;
@@ -206,6 +207,17 @@ public final class Systems {
      */
     public Systems processOne() {
         wholeSystem().processOne = true;
+        return this;
+    }
+
+    /**
+     * Grants exceptions to the fence, behind which the containers reach only each other. It replaces earlier grants.
+     *
+     * @param grants each is a host with its port, the path of a socket or a device, a capability such as {@code SYS_ADMIN},
+     *     {@code privileged} or {@code all}
+     */
+    public Systems outside(String... grants) {
+        wholeSystem().outside = new OutsideAccess(List.of(grants));
         return this;
     }
 

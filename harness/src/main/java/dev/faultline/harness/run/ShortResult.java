@@ -54,6 +54,7 @@ final class ShortResult {
         }
         result.findings(verdict);
         result.unjudgedTrials(verdict);
+        result.fence(verdict);
         result.add(Priority.LOW, VerdictDetailLines.claims(verdict).stream());
         result.add(
                 Priority.HIGH,
@@ -144,7 +145,20 @@ final class ShortResult {
     }
 
     private static boolean hasOwnLines(Clause clause) {
-        return isFinding(clause) || isOfUnjudgedTrials(clause);
+        return isFinding(clause) || isOfUnjudgedTrials(clause) || isOfFence(clause);
+    }
+
+    private static boolean isOfFence(Clause clause) {
+        return clause.topic().startsWith(VerdictDetailLines.FENCE);
+    }
+
+    /** What tried to leave the stack matters under any verdict. */
+    private void fence(VerdictRecord verdict) {
+        int before = lineCount();
+        verdict.clauses(Role::isInStory).stream()
+                .filter(ShortResult::isOfFence)
+                .forEach(clause -> addWhole(Priority.HIGH, clause.printed()));
+        linesMax += lineCount() - before;
     }
 
     private static boolean isOfUnjudgedTrials(Clause clause) {

@@ -6,6 +6,7 @@ import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.DeclaredTest;
 import dev.faultline.compose.internal.DependsOnCondition;
 import dev.faultline.compose.internal.MonitoringSetting;
+import dev.faultline.compose.internal.OutsideSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.ServiceImage;
 import dev.faultline.compose.internal.StatedGuarantees;
@@ -166,6 +167,7 @@ public final class ComposeSystem {
         SecretFinder secrets = SecretFinder.of(file, sources);
         DeclaredChecks.requireOwnVariables(file.top(), secrets.asWritten(), file.missing());
         FaultlineSection settings = FaultlineSection.of(file, secrets);
+        OutsideSetting.require(settings.outside(), file.services().values());
         settings.groups()
                 .forEach(group -> group.at()
                         .get("leader")
@@ -258,6 +260,7 @@ public final class ComposeSystem {
         }
         settings.actions().forEach(systems::action);
         systems.client(RunsUserImages.class, settings::logs);
+        systems.outside(settings.outside().grants().toArray(String[]::new));
         if (!settings.checks().isEmpty()) {
             systems.client(HasChecks.class, settings.checks());
         }

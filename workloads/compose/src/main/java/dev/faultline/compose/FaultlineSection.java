@@ -14,12 +14,14 @@ import dev.faultline.compose.internal.BackupSetting;
 import dev.faultline.compose.internal.DeclaredTest;
 import dev.faultline.compose.internal.LogsSetting;
 import dev.faultline.compose.internal.MonitoringSetting;
+import dev.faultline.compose.internal.OutsideSetting;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.internal.LauncherName;
 import dev.faultline.harness.system.Action;
@@ -57,7 +59,8 @@ record FaultlineSection(
         List<Action> actions,
         LogPatterns logs,
         DeclaredChecks checks,
-        EffectSources effects) {
+        EffectSources effects,
+        OutsideAccess outside) {
     static final List<String> KEYS = List.of(
             "nodes",
             "groups",
@@ -69,6 +72,7 @@ record FaultlineSection(
             "tls",
             CertificateSettings.KEY,
             "env",
+            OutsideAccess.KEY,
             "workloads",
             "client-restart",
             "port",
@@ -160,7 +164,8 @@ record FaultlineSection(
                 DeclaredActions.of(section, hasLeader, file.project().folder()),
                 LogsSetting.of(section),
                 reader.read(section),
-                new EffectSources(section, reader, ports));
+                new EffectSources(section, reader, ports),
+                OutsideSetting.of(section));
     }
 
     /** Checks {@code entry}, and returns the ports of the first service that clients connect to. */

@@ -43,7 +43,8 @@ final class PerRunLoginSettings {
                 any.actions(),
                 any.logs(),
                 checks(any.checks(), node -> actual.apply(node).checks()),
-                any.effects());
+                any.effects(),
+                any.outside());
     }
 
     private static DeclaredChecks checks(DeclaredChecks any, Function<Node, DeclaredChecks> actual) {

@@ -3,7 +3,6 @@ package dev.faultline.harness.cluster.docker;
 import dev.faultline.harness.cluster.Addressing;
 import dev.faultline.harness.cluster.ProviderException;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -37,25 +36,27 @@ final class AddressAllocator {
         return chosenBySystem ? assign(wanted) : subnet.node(number);
     }
 
-    /** The address of the {@link Gateway}. It is the last one, which neither nodes nor the engine take early. */
-    String ofSshGateway() {
-        return chosenBySystem
-                ? assign(Addressing.ANY)
-                : subnet.hosts().reduce((earlier, later) -> later).orElseThrow();
-    }
-
-    /** Empty if the engine may choose. In a system's subnet, it could choose the fixed address of a later container. */
-    Optional<String> ofNeighbour(Addressing wanted) {
-        return chosenBySystem ? Optional.of(assign(wanted)) : Optional.empty();
+    /** The address of a container that is no node. In a subnet of Faultline's, these begin at the end, which nodes do not reach. */
+    synchronized String ofNeighbour(Addressing wanted) {
+        if (chosenBySystem) {
+            return assign(wanted);
+        }
+        String last = first(unassigned().reduce((earlier, later) -> later).stream());
+        assigned.add(last);
+        return last;
     }
 
     /** A replica that is added during a run gets a free address, because its service's address is in use. */
     private synchronized String assign(Addressing wanted) {
         String address = wanted.address().isEmpty() || assigned.contains(wanted.address())
-                ? first(notFixed().filter(free -> !free.equals(gateway) && !assigned.contains(free)))
+                ? first(unassigned())
                 : wanted.address();
         assigned.add(address);
         return address;
+    }
+
+    private Stream<String> unassigned() {
+        return notFixed().filter(free -> !free.equals(gateway) && !assigned.contains(free));
     }
 
     private Stream<String> notFixed() {

@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Manages the auxiliary containers (neighbours) of a cluster. */
 final class AuxiliaryContainers {
@@ -33,12 +35,16 @@ final class AuxiliaryContainers {
     private final Function<String, InspectImageResponse> images;
     private final UnaryOperator<String> containerOf;
     private final BiFunction<String, CreateContainerCmd, String> factory;
+    private final Function<Neighbour, Optional<String>> fences;
     private final String network;
     private final AddressAllocator addresses;
     private final Map<String, CreatedContainer> created = new ConcurrentHashMap<>();
 
     /** By neighbour, the container whose network it shares, if there is one. */
     private final Map<String, String> hosts = new ConcurrentHashMap<>();
+
+    /** The neighbours whose host has only a fence, and no proxy. */
+    private final Set<String> fenced = ConcurrentHashMap.newKeySet();
 
     /**
      * @param check the container's health check, if it has one
@@ -51,6 +57,7 @@ final class AuxiliaryContainers {
      * @param images inspects an image, and pulls it first if necessary
      * @param containerOf maps a neighbour's name to its container's name
      * @param factory creates a named container that is removed with the cluster, and returns its ID
+     * @param fences starts the container that fences a neighbour without a host, if the cluster has a fence
      * @param network the name of the cluster's network
      */
     AuxiliaryContainers(
@@ -58,12 +65,14 @@ final class AuxiliaryContainers {
             Function<String, InspectImageResponse> images,
             UnaryOperator<String> containerOf,
             BiFunction<String, CreateContainerCmd, String> factory,
+            Function<Neighbour, Optional<String>> fences,
             String network,
             AddressAllocator addresses) {
         this.client = client;
         this.images = images;
         this.containerOf = containerOf;
         this.factory = factory;
+        this.fences = fences;
         this.network = network;
         this.addresses = addresses;
     }
@@ -91,12 +100,14 @@ final class AuxiliaryContainers {
         ContainerConfig shipped = Optional.ofNullable(image.getConfig()).orElseGet(ContainerConfig::new);
         Optional<GuestCheck> check = GuestCheck.takenFrom(command, shipped);
         HostConfig config = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
-        String host = hosts.get(neighbour.name());
+        if (hosts.containsKey(neighbour.name()) && !fenced.contains(neighbour.name())) {
+            ReservedPortAndUserCheck.refuseUser(neighbour.name(), shipped, command);
+        }
+        String host = hostOf(neighbour);
         if (host == null) {
             ContainerHostSettings.of(command, config.withNetworkMode(network), neighbour.name(), neighbour.host());
-            addresses.ofNeighbour(neighbour.host().addressing()).ifPresent(command::withIpv4Address);
+            command.withIpv4Address(addresses.ofNeighbour(neighbour.host().addressing()));
         } else {
-            ReservedPortAndUserCheck.refuseUser(neighbour.name(), shipped, command);
             ContainerHostSettings.shareNetwork(
                     config, client.inspectContainerCmd(host).exec());
             command.withHostConfig(config);
@@ -106,16 +117,26 @@ final class AuxiliaryContainers {
         return new CreatedContainer(id, check);
     }
 
+    private @Nullable String hostOf(Neighbour neighbour) {
+        if (!hosts.containsKey(neighbour.name())) {
+            fences.apply(neighbour).ifPresent(fence -> {
+                fenced.add(neighbour.name());
+                hosts.put(neighbour.name(), fence);
+            });
+        }
+        return hosts.get(neighbour.name());
+    }
+
     String id(String neighbour) {
         return started(neighbour).id();
     }
 
     Optional<String> address(String name) {
         String id = started(name).id();
-        return exit(id).isPresent() ? Optional.empty() : addressOf(client, hosts.getOrDefault(name, id));
+        return exit(id).isPresent() ? Optional.empty() : addressOf(hosts.getOrDefault(name, id));
     }
 
-    static Optional<String> addressOf(DockerClient client, String container) {
+    private Optional<String> addressOf(String container) {
         return client.inspectContainerCmd(container).exec().getNetworkSettings().getNetworks().values().stream()
                 .map(ContainerNetwork::getIpAddress)
                 .filter(address -> address != null && !address.isEmpty())

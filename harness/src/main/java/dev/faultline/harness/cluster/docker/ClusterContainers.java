@@ -4,19 +4,26 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Version;
+import dev.faultline.checkers.internal.SettingException;
+import dev.faultline.harness.cluster.Addressing;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.ResourceRemover.Resource;
+import dev.faultline.harness.cluster.internal.FenceReport;
+import dev.faultline.harness.cluster.internal.HostAccess;
 import dev.faultline.harness.cluster.internal.NodeAccessMode;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.cluster.internal.PublishedSsh;
 import dev.faultline.harness.cluster.internal.SharesFiles;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.cluster.ssh.SshKey;
 import dev.faultline.harness.cluster.ssh.SshShell;
+import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.time.Clock;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -24,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,6 +46,7 @@ final class ClusterContainers {
     /** The host of a neighbour leaves port 22 to it. This one lies between the ports of the proxies and those of the tunnels. */
     static final int NEIGHBOUR_SSH_PORT = 32_005;
 
+    private static final Duration LOOKUP_TIMEOUT = TimeoutScaling.seconds(60);
     private static final AtomicInteger CLUSTERS = new AtomicInteger();
 
     private final DockerClient client;
@@ -53,6 +62,9 @@ final class ClusterContainers {
     private final GuestImages guestImages;
     private final AddressAllocator addresses;
     private final EngineFiles files;
+    private final Optional<OutsideAccess> outside;
+    private final HostAccess hostAccess;
+    private final Optional<StackFence> fence;
 
     /** The connection to the {@link Gateway}; null if this machine reaches the nodes' own addresses. */
     private @Nullable SshShell tunnels;
@@ -65,6 +77,7 @@ final class ClusterContainers {
      * @param disks whether nodes may mount file systems
      * @param hosts the system's host settings by node name
      * @param forced how to reach the nodes; empty to detect it
+     * @param outside what the user's containers may reach; empty for a cluster without any, which has no fence
      */
     ClusterContainers(
             DockerClient client,
@@ -73,7 +86,8 @@ final class ClusterContainers {
             String run,
             boolean disks,
             Function<String, HostSettings> hosts,
-            Optional<NodeAccessMode> forced) {
+            Optional<NodeAccessMode> forced,
+            Optional<OutsideAccess> outside) {
         this.client = client;
         this.images = images;
         this.disks = disks;
@@ -83,10 +97,17 @@ final class ClusterContainers {
         String start = Long.toString(owner.start(), Character.MAX_RADIX);
         this.prefix = "faultline-%d-%s-%d".formatted(owner.pid(), start, CLUSTERS.incrementAndGet());
         this.guestImages = new GuestImages(client, prefix);
+        this.outside = outside;
+        this.hostAccess = new HostAccess(outside.orElse(OutsideAccess.UNFENCED));
+        boolean podman = outside.isPresent()
+                && String.valueOf(client.versionCmd().exec().getComponents()).contains("Podman");
         BridgeNetwork network =
                 BridgeNetwork.create(client, prefix, labels, hosts.apply("n1").addressing());
         networks.add(new Resource(network.id(), prefix));
         this.addresses = network.addresses();
+        this.fence = outside.filter(granted -> !granted.all())
+                .map(granted -> new StackFence(
+                        new FenceRules(addresses.subnet(), gateway(), podman, granted), this::runUnfenced));
         this.files =
                 new EngineFiles(client, images.node(), (name, command) -> make(nameOf(name), command), this::volume);
         if (forced.map(NodeAccessMode.PORTS::equals).orElseGet(() -> !NodeAccessMode.isHere(gateway()))) {
@@ -141,26 +162,81 @@ final class ClusterContainers {
 
     /** Starts a node and its Toxiproxy without waiting for them, and returns how to reach the node. */
     Node.Way start(String name, String address, SshKey login, SshKey host) {
-        startHost(name, hostCommand(name, hosts.apply(name)).withIpv4Address(address), login, host);
+        startHost(name, hostCommand(name, hosts.apply(name), address), login, host);
         return way(address);
     }
 
     /** The same for the host of a neighbour, which has the neighbour's settings. Returns its address. */
     String startForNeighbour(String name, HostSettings settings, SshKey login, SshKey host) {
         String script = "sed -i 's/^Port 22$/Port %d/' /etc/ssh/sshd_config && exec /usr/local/bin/faultline-node";
+        String address = addresses.ofNeighbour(settings.addressing());
         CreateContainerCmd command =
-                hostCommand(name, settings).withEntrypoint("sh", "-c", script.formatted(NEIGHBOUR_SSH_PORT));
-        addresses.ofNeighbour(settings.addressing()).ifPresent(command::withIpv4Address);
-        return AuxiliaryContainers.addressOf(client, startHost(name, command, login, host))
-                .orElseThrow(() -> new ProviderException(nameOf(name) + " has exited", null));
+                hostCommand(name, settings, address).withEntrypoint("sh", "-c", script.formatted(NEIGHBOUR_SSH_PORT));
+        startHost(name, command, login, host);
+        return address;
     }
 
-    private CreateContainerCmd hostCommand(String name, HostSettings settings) {
-        HostConfig isolated = NodePrivileges.on(prefix, disks);
-        return ContainerHostSettings.of(client.createContainerCmd(images.node()), isolated, name, settings);
+    private CreateContainerCmd hostCommand(String name, HostSettings settings, String address) {
+        return onNetwork(NodePrivileges.on(prefix, disks), name, settings, address);
     }
 
-    private String startHost(String name, CreateContainerCmd command, SshKey login, SshKey host) {
+    private CreateContainerCmd onNetwork(HostConfig config, String name, HostSettings wanted, String address) {
+        HostSettings settings =
+                fence.map(stack -> stack.settings(wanted, address)).orElse(wanted);
+        return ContainerHostSettings.of(client.createContainerCmd(images.node()), config, name, settings)
+                .withIpv4Address(address);
+    }
+
+    /** Fences a started host, if the cluster has a fence. The name is that of the user's container which will share its network. */
+    void fence(String name, HostSettings settings, Shell shell) {
+        fence.ifPresent(stack -> stack.install(name, settings, command -> shell.exec(Shell.PATIENCE, command)));
+    }
+
+    HostSettings settingsOf(String node) {
+        return hosts.apply(node);
+    }
+
+    /** Starts a container that only holds a neighbour's network and its fence, and returns its ID; empty if there is no fence. */
+    private Optional<String> startFenceFor(Neighbour neighbour) {
+        return fence.map(stack -> {
+            HostSettings settings = neighbour.host();
+            HostConfig config =
+                    HostConfig.newHostConfig().withNetworkMode(prefix).withCapAdd(Capability.NET_ADMIN);
+            String id = start(
+                    nameOf("fence-of-" + neighbour.name()),
+                    onNetwork(config, neighbour.name(), settings, addresses.ofNeighbour(settings.addressing()))
+                            .withEntrypoint("sleep", "infinity"));
+            stack.install(neighbour.name(), settings, command -> exec(id, Shell.PATIENCE, command));
+            return id;
+        });
+    }
+
+    private String runUnfenced(HostSettings settings, List<String> command) {
+        HostConfig config = HostConfig.newHostConfig().withNetworkMode(prefix);
+        String name = "lookup-" + CLUSTERS.incrementAndGet();
+        CreateContainerCmd create = ContainerHostSettings.of(
+                        client.createContainerCmd(images.node()), config, name, settings)
+                .withIpv4Address(addresses.ofNeighbour(Addressing.ANY))
+                .withEntrypoint(command);
+        return new OneOffContainer(client, Clock.system(), each -> make(nameOf(name), each))
+                .run(create, LOOKUP_TIMEOUT)
+                .out();
+    }
+
+    Optional<FenceReport> takeFenceReport() {
+        return outside.map(granted -> fence.map(StackFence::take).orElseGet(FenceReport::opened));
+    }
+
+    /** Creates a container that has the user's settings, unless they reach this machine without a grant. */
+    private String makeForUser(String name, CreateContainerCmd command) {
+        List<HostAccess.Need> needs = hostAccess.missingFor(Objects.requireNonNull(command.getHostConfig()));
+        if (!needs.isEmpty()) {
+            throw new SettingException(OutsideAccess.KEY, "a container " + hostAccess.refusal(needs.get(0), needs));
+        }
+        return make(name, command);
+    }
+
+    private void startHost(String name, CreateContainerCmd command, SshKey login, SshKey host) {
         String node = startNode(
                 nameOf(name),
                 command.withExposedPorts(List.of())
@@ -175,7 +251,6 @@ final class ClusterContainers {
                                 .withPidMode("container:" + node)) // SocketReset may need to see the process.
                         .withUser(Integer.toString(ProxiedNetwork.PROXY_USER))
                         .withCmd("-host=0.0.0.0"));
-        return node;
     }
 
     /** How this machine reaches a running container. */
@@ -227,7 +302,7 @@ final class ClusterContainers {
     GuestContainers guests(Clock clock) {
         GuestToolInstaller tools =
                 new GuestToolInstaller(client, images.node(), command -> make(prefix + "-tools", command));
-        return new GuestContainers(client, clock, tools, guestImages, this::nameOf, this::make);
+        return new GuestContainers(client, clock, tools, guestImages, this::nameOf, this::makeForUser);
     }
 
     GuestImages guestImages() {
@@ -235,7 +310,8 @@ final class ClusterContainers {
     }
 
     AuxiliaryContainers neighbours() {
-        return new AuxiliaryContainers(client, guestImages::of, this::nameOf, this::make, prefix, addresses);
+        return new AuxiliaryContainers(
+                client, guestImages::of, this::nameOf, this::makeForUser, this::startFenceFor, prefix, addresses);
     }
 
     Shell.Result exec(String container, Duration timeout, List<String> command) {

@@ -12,7 +12,9 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.internal.AddsNumberedSpares;
 import dev.faultline.harness.cluster.internal.DeclaresRestartPolicies;
+import dev.faultline.harness.cluster.internal.FenceReport;
 import dev.faultline.harness.cluster.internal.HasContainerData;
+import dev.faultline.harness.cluster.internal.HasFence;
 import dev.faultline.harness.cluster.internal.HasPidNamespaces;
 import dev.faultline.harness.cluster.internal.NodeAccessMode;
 import dev.faultline.harness.cluster.internal.ProxiesAuxiliaries;
@@ -51,6 +53,7 @@ final class DockerCluster
                 AddsNumberedSpares,
                 DeclaresRestartPolicies,
                 HasContainerData,
+                HasFence,
                 HasPidNamespaces,
                 ProxiesAuxiliaries,
                 SharesFiles {
@@ -120,7 +123,9 @@ final class DockerCluster
         SshKey host = SshKey.fresh("faultline-" + name);
         Optional<Topology.Member> member = members.apply(name);
         Node.Way way = containers.start(name, address, client, host);
-        return new Node(name, address, login(name, way.to(SSH_PORT), host), way, member.orElse(null));
+        SshShell shell = login(name, way.to(SSH_PORT), host);
+        containers.fence(member.map(Topology.Member::name).orElse(name), containers.settingsOf(name), shell);
+        return new Node(name, address, shell, way, member.orElse(null));
     }
 
     private SshShell login(String name, InetSocketAddress sshd, SshKey host) {
@@ -147,6 +152,7 @@ final class DockerCluster
         String address = containers.startForNeighbour(name, settings, client, key);
         Node.Way way = containers.way(address);
         Node host = new Node(name, address, login(name, way.to(ClusterContainers.NEIGHBOUR_SSH_PORT), key), way);
+        containers.fence(container, settings, host.shell());
         network.addAuxiliary(host, used);
         neighbours.placeOn(container, name);
         return Optional.of(host);
@@ -155,6 +161,11 @@ final class DockerCluster
     @Override
     public Shell.Result execInContainerOn(Node host, Duration timeout, List<String> command) {
         return containers.exec(neighbours.id(host.name().substring(HOST_OF.length())), timeout, command);
+    }
+
+    @Override
+    public Optional<FenceReport> takeFenceReport() {
+        return containers.takeFenceReport();
     }
 
     private static String nameOf(int number) {

@@ -9,7 +9,9 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.internal.FencesClusters;
 import dev.faultline.harness.cluster.internal.NodeAccessMode;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
-public final class DockerProvider implements Provider {
+public final class DockerProvider implements Provider, FencesClusters {
     public static final Set<Capability> CAPABILITIES = Set.of(
             Capability.LINUX_NODES,
             Capability.CONTAINER_IMAGES,
@@ -39,6 +41,7 @@ public final class DockerProvider implements Provider {
     private final Function<String, HostSettings> hosts;
     private final @Nullable Layers layers;
     private final Function<String, Optional<Topology.Member>> members;
+    private final Optional<OutsideAccess> outside;
 
     /**
      * A provider that builds no images of its own.
@@ -48,7 +51,7 @@ public final class DockerProvider implements Provider {
      */
     @Deprecated(since = "0.4")
     public DockerProvider(Images images, boolean ryuk, Clock clock) {
-        this(images, clock, false, node -> HostSettings.PLAIN, node -> Optional.empty(), null);
+        this(images, clock, false, node -> HostSettings.PLAIN, node -> Optional.empty(), null, Optional.empty());
     }
 
     /**
@@ -60,7 +63,7 @@ public final class DockerProvider implements Provider {
     public record Layers(UnaryOperator<String> withTierPrograms, Supplier<String> prometheus) {}
 
     public DockerProvider(Images images, Clock clock, Layers layers) {
-        this(images, clock, false, node -> HostSettings.PLAIN, node -> Optional.empty(), layers);
+        this(images, clock, false, node -> HostSettings.PLAIN, node -> Optional.empty(), layers, Optional.empty());
     }
 
     private DockerProvider(
@@ -69,13 +72,15 @@ public final class DockerProvider implements Provider {
             boolean disks,
             Function<String, HostSettings> hosts,
             Function<String, Optional<Topology.Member>> members,
-            @Nullable Layers layers) {
+            @Nullable Layers layers,
+            Optional<OutsideAccess> outside) {
         this.layers = layers;
         this.images = images;
         this.clock = clock;
         this.disks = disks;
         this.hosts = hosts;
         this.members = members;
+        this.outside = outside;
     }
 
     /**
@@ -131,7 +136,7 @@ public final class DockerProvider implements Provider {
 
     @Override
     public Provider withFailingDisks() {
-        return new DockerProvider(images, clock, true, hosts, members, layers);
+        return new DockerProvider(images, clock, true, hosts, members, layers, outside);
     }
 
     @Override
@@ -141,7 +146,7 @@ public final class DockerProvider implements Provider {
         }
         Images extended = new Images(layers.withTierPrograms().apply(images.node()), images.toxiproxy());
         Layers remaining = new Layers(UnaryOperator.identity(), layers.prometheus());
-        return new DockerProvider(extended, clock, disks, hosts, members, remaining);
+        return new DockerProvider(extended, clock, disks, hosts, members, remaining, outside);
     }
 
     @Override
@@ -156,12 +161,17 @@ public final class DockerProvider implements Provider {
 
     @Override
     public Provider withHosts(Function<String, HostSettings> wanted) {
-        return new DockerProvider(images, clock, disks, wanted, members, layers);
+        return new DockerProvider(images, clock, disks, wanted, members, layers, outside);
     }
 
     @Override
     public Provider withMembers(Function<String, Optional<Topology.Member>> wanted) {
-        return new DockerProvider(images, clock, disks, hosts, wanted, layers);
+        return new DockerProvider(images, clock, disks, hosts, wanted, layers, outside);
+    }
+
+    @Override
+    public Provider fenced(OutsideAccess granted) {
+        return new DockerProvider(images, clock, disks, hosts, members, layers, Optional.of(granted));
     }
 
     @Override
@@ -192,7 +202,7 @@ public final class DockerProvider implements Provider {
     }
 
     private ClusterContainers containers(OwnerLabel owner, String run) {
-        return new ClusterContainers(Engine.client(), images, owner, run, disks, hosts, forced());
+        return new ClusterContainers(Engine.client(), images, owner, run, disks, hosts, forced(), outside);
     }
 
     private void requireImages(DockerClient client) {

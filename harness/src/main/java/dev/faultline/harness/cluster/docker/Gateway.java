@@ -6,6 +6,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Ports.Binding;
+import dev.faultline.harness.cluster.Addressing;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.ShellException;
 import dev.faultline.harness.cluster.internal.PublishedSsh;
@@ -65,7 +66,7 @@ final class Gateway {
                         .withNetworkMode(network)
                         .withCapAdd(Capability.NET_ADMIN)
                         .withPortBindings(published.binding()))
-                .withIpv4Address(addresses.ofSshGateway());
+                .withIpv4Address(addresses.ofNeighbour(Addressing.ANY));
     }
 
     /**

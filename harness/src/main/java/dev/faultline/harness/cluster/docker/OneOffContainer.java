@@ -68,6 +68,11 @@ record OneOffContainer(DockerClient client, Clock clock, Function<CreateContaine
         return execute(create, (engine, id) -> {}, timeout, LINES);
     }
 
+    /** Runs the command of a container, and returns all its output. */
+    Shell.Result run(CreateContainerCmd create, Duration timeout) {
+        return execute(create, (engine, id) -> {}, timeout, LINES_ALONE);
+    }
+
     private Shell.Result execute(
             CreateContainerCmd create, BiConsumer<DockerClient, String> fill, Duration timeout, int lines) {
         String id = maker.apply(create);

@@ -20,6 +20,9 @@ public final class VerdictDetailLines {
     /** How the topic of a clause begins that says why some trials of a journey could not be judged, and what to do. */
     public static final String UNJUDGED_TRIALS = "unjudged trials";
 
+    /** How the topic of a clause begins that says what the fence blocked, or that there was none. */
+    public static final String FENCE = "fence";
+
     private VerdictDetailLines() {}
 
     /** What points to the cause: the clues of an invalid run, or the group of an unknown one's first cause. */

@@ -30,12 +30,21 @@ class AddressAllocatorTest {
         AddressAllocator addresses = new AddressAllocator(Subnet.parse(SUBNET), host(""));
 
         assertThat(addresses.gateway()).isEqualTo("172.30.0.2");
-        assertThat(addresses.ofNeighbour(host(""))).contains("172.30.0.4");
+        assertThat(addresses.ofNeighbour(host(""))).isEqualTo("172.30.0.4");
         assertThat(addresses.ofNode(1, host(""))).isEqualTo("172.30.0.5");
         assertThat(addresses.ofNode(2, host("172.30.0.3"))).isEqualTo("172.30.0.3");
         assertThat(addresses.ofNode(3, host("172.30.0.3"))).isEqualTo("172.30.0.6");
         assertThatThrownBy(() -> addresses.ofNode(4, host(""))).hasMessageContaining("has no free address left");
-        assertThat(addresses.ofNeighbour(host("172.30.0.1"))).contains("172.30.0.1");
+        assertThat(addresses.ofNeighbour(host("172.30.0.1"))).isEqualTo("172.30.0.1");
+    }
+
+    @Test
+    void in_a_subnet_of_the_provider_other_containers_stay_clear_of_nodes_that_may_be_added() {
+        AddressAllocator addresses = new AddressAllocator(Subnet.parse("10.213.0.0/24"), Addressing.ANY);
+
+        assertThat(List.of(addresses.ofNeighbour(Addressing.ANY), addresses.ofNeighbour(Addressing.ANY)))
+                .containsExactly("10.213.0.254", "10.213.0.253");
+        assertThat(addresses.ofNode(1, Addressing.ANY)).isEqualTo("10.213.0.11");
     }
 
     @Test

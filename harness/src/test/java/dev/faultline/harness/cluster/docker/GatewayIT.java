@@ -179,7 +179,8 @@ class GatewayIT {
                 "gateway",
                 false,
                 name -> HostSettings.PLAIN,
-                Optional.of(NodeAccessMode.PORTS));
+                Optional.of(NodeAccessMode.PORTS),
+                Optional.empty());
         String other = own.nameOf("other");
         docker.createNetworkCmd()
                 .withName(other)

@@ -65,7 +65,8 @@ class GuestImagesTest {
                 "run",
                 false,
                 node -> HostSettings.PLAIN,
-                Optional.of(NodeAccessMode.ADDRESSES));
+                Optional.of(NodeAccessMode.ADDRESSES),
+                Optional.empty());
         containers.guestImages().of("db");
         containers.close();
 

@@ -47,7 +47,14 @@ class OtherEnginesTest {
     private ClusterContainers containers(Optional<NodeAccessMode> forced, boolean disks) {
         DockerClient client = Engine.connect(List.of(engine.address()));
         return new ClusterContainers(
-                client, IMAGES, OwnerLabel.current(), "run", disks, node -> HostSettings.PLAIN, forced);
+                client,
+                IMAGES,
+                OwnerLabel.current(),
+                "run",
+                disks,
+                node -> HostSettings.PLAIN,
+                forced,
+                Optional.empty());
     }
 
     private Gateway gateway() {

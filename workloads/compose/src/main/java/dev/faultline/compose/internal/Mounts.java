@@ -122,6 +122,11 @@ public final class Mounts {
                 .withReadOnly(readOnly);
     }
 
+    /** The mounts that are neither copies nor volumes of the cluster. */
+    List<Mount> fixed() {
+        return List.copyOf(fixed);
+    }
+
     /** @param owner the container's node; empty for an auxiliary container */
     void apply(HostConfig host, Cluster cluster, String owner) {
         List<Mount> all = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.faultline.compose.internal;
 
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Device;
+import com.github.dockerjava.api.model.HostConfig;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.compose.yaml.internal.Problem;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Reads the privileges and security options of a container. */
 final class Privileges {
@@ -22,44 +24,42 @@ final class Privileges {
     private Privileges() {}
 
     static ContainerSetting of(Setting service) {
-        List<ContainerSetting> traits = new ArrayList<>();
-        service.get("cap_add", Privileges::capabilities)
-                .ifPresent(all -> traits.add((command, host, cluster) -> host.withCapAdd(all)));
-        service.get("cap_drop", Privileges::capabilities)
-                .ifPresent(all -> traits.add((command, host, cluster) -> host.withCapDrop(all)));
-        service.get("privileged", Setting::yes)
-                .ifPresent(all -> traits.add((command, host, cluster) -> host.withPrivileged(all)));
-        service.get("read_only", Setting::yes)
-                .ifPresent(only -> traits.add((command, host, cluster) -> host.withReadonlyRootfs(only)));
+        Consumer<HostConfig> all = ofHost(service);
+        return (command, host, cluster) -> all.accept(host);
+    }
+
+    static Consumer<HostConfig> ofHost(Setting service) {
+        List<Consumer<HostConfig>> traits = new ArrayList<>();
+        service.get("cap_add", Privileges::capabilities).ifPresent(all -> traits.add(host -> host.withCapAdd(all)));
+        service.get("cap_drop", Privileges::capabilities).ifPresent(all -> traits.add(host -> host.withCapDrop(all)));
+        service.get("privileged", Setting::yes).ifPresent(all -> traits.add(host -> host.withPrivileged(all)));
+        service.get("read_only", Setting::yes).ifPresent(only -> traits.add(host -> host.withReadonlyRootfs(only)));
         service.get(
                         "security_opt",
                         all -> all.each().stream()
                                 .map(Privileges::securityOption)
                                 .toList())
-                .ifPresent(all -> traits.add((command, host, cluster) -> host.withSecurityOpts(all)));
-        service.get("group_add", Setting::texts)
-                .ifPresent(all -> traits.add((command, host, cluster) -> host.withGroupAdd(all)));
+                .ifPresent(all -> traits.add(host -> host.withSecurityOpts(all)));
+        service.get("group_add", Setting::texts).ifPresent(all -> traits.add(host -> host.withGroupAdd(all)));
         service.get("devices").ifPresent(devices -> {
             List<Device> all = devices.items().stream().map(Privileges::device).toList();
-            traits.add((command, host, cluster) -> host.withDevices(all));
+            traits.add(host -> host.withDevices(all));
         });
         service.get("ipc")
                 .filter(mode -> !mode.text().contains(":"))
                 .map(Privileges::ipc)
                 .ifPresent(traits::add);
-        return ContainerSetting.all(traits);
+        return host -> traits.forEach(trait -> trait.accept(host));
     }
 
     /**
      * Memory in the host's namespace would outlive a kill and the run. Services use {@code host} for its large {@code /dev/shm},
      * so they get a large one of their own.
      */
-    private static ContainerSetting ipc(Setting mode) {
+    private static Consumer<HostConfig> ipc(Setting mode) {
         return switch (mode.text()) {
-            case "host" ->
-                (command, host, cluster) ->
-                        host.withShmSize(Objects.requireNonNullElse(host.getShmSize(), HOST_SHM_BYTES));
-            case "", "none", "private", "shareable" -> (command, host, cluster) -> host.withIpcMode(mode.text());
+            case "host" -> host -> host.withShmSize(Objects.requireNonNullElse(host.getShmSize(), HOST_SHM_BYTES));
+            case "", "none", "private", "shareable" -> host -> host.withIpcMode(mode.text());
             default -> throw mode.wrong("must be private, shareable, none or host, not \"" + mode.text() + "\"");
         };
     }

@@ -102,7 +102,11 @@ public final class TestExecutor {
 
     /** Runs the test, and checks nothing. */
     public void record() throws InterruptedException {
-        supervision.execute(runner::run, runner::isStopped, progress);
+        try {
+            supervision.execute(runner::run, runner::isStopped, progress);
+        } catch (RuntimeException e) {
+            throw FencedStartFailure.explained(e, folder);
+        }
         if (mayRepeat) {
             TrapRepetition repetition = new TrapRepetition(test, provider, progress, clock, runner::isStopped);
             new CallConfirmation(repetition).confirm(folder);

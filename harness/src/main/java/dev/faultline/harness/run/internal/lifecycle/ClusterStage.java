@@ -4,12 +4,14 @@ import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.internal.ExplainsFailedStart;
+import dev.faultline.harness.cluster.internal.FencesClusters;
 import dev.faultline.harness.cluster.internal.OutlivesRun;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.system.MountsFileSystems;
+import dev.faultline.harness.system.internal.DeclaresOutside;
 import dev.faultline.harness.system.internal.PullsImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +54,9 @@ public record ClusterStage(RunContext run) {
                 .seeded(test.seed().fork("world"))
                 .withHosts(test.system()::hostSettings)
                 .withMembers(node -> test.system().topology(List.of(node)).member(node));
+        if (test.system() instanceof DeclaresOutside system && provider instanceof FencesClusters fencing) {
+            provider = fencing.fenced(system.outside());
+        }
         if (test.latency() != null) {
             provider = provider.withLatency(test.latency());
         }
@@ -80,6 +85,7 @@ public record ClusterStage(RunContext run) {
     }
 
     public void collectLogs(Cluster cluster) {
+        new FenceRecorder(run).store(cluster);
         LogCollection.collect(run.test.system(), cluster, run.logs);
     }
 

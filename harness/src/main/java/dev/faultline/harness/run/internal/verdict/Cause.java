@@ -33,6 +33,10 @@ enum Cause {
 
     // No other cause can explain these, and they can look like an outage.
     RULE_FAILED(SETUP, "If the exception is not from your own plug-in, please report it as a bug in Faultline."),
+    OUTSIDE_BLOCKED(
+            SETUP,
+            "If the stack needs what was blocked, add a mock of it as a service. If a test may reach the real one, grant it with the"
+                    + " setting outside."),
     UNREAD_REPLIES(SETUP, "Correct the client's declaration so that it covers this reply, and run the test again."),
     JOURNEY_FAILS(SETUP, "Correct that step of the journey. It must work on empty volumes, and in every replay."),
     CAPPED_LIST(SETUP, CappedList.REMEDY),

@@ -27,6 +27,7 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
 import dev.faultline.harness.store.internal.CrashPoints;
+import dev.faultline.harness.store.internal.FenceFile;
 import dev.faultline.harness.store.internal.LaunchRecord;
 import dev.faultline.harness.store.internal.NodeServiceNames;
 import dev.faultline.harness.time.Clock;
@@ -57,12 +58,14 @@ public final class VerdictWriter {
         long millis = (clock.nanos() - began) / 1_000_000;
         NodeServiceNames names = new NodeServiceNames(test.topology());
         Verdict outcome = results.judgement().verdict();
-        List<Reason> causes = NeverServedRule.withoutConsequences(
-                run, results.causes(unlessFailing(() -> CpuStarvation.notice(run), Optional.empty())));
+        FenceRemarks fence = new FenceRemarks(FenceFile.read(run.folder()));
+        List<Reason> causes = fence.before(NeverServedRule.withoutConsequences(
+                run, results.causes(unlessFailing(() -> CpuStarvation.notice(run), Optional.empty()))));
         VerdictRecord explained = explain(run, results.judgement(), causes, names.withLeaders(run.faults()), millis);
         List<RuleResult.Remark> hints =
                 new ArrayList<>(unlessFailing(() -> ClientDeclarationHints.of(run, explained), List.of()));
         hints.addAll(unlessFailing(() -> UnsupportedSyncCaveat.of(run, outcome), List.of()));
+        hints.addAll(fence.beside(causes));
         if (outcome instanceof Valid) {
             hints.addAll(unlessFailing(() -> ErrorReplyRemarks.of(run), List.of()));
         }

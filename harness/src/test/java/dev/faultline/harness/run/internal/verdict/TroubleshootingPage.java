@@ -134,6 +134,8 @@ final class TroubleshootingPage {
             case DISK_UNUSED -> "A run with disk faults saw no change in any data directory.";
             case FAULTS_REFUSED -> "Kubernetes refused every fault.";
             case JOURNEY_FAILS -> "A [journey](../your-system/journeys.md) failed before any fault.";
+            case OUTSIDE_BLOCKED ->
+                "The stack did not serve, and [the fence](../your-system/fence.md) blocked some of its traffic.";
             case CAPPED_LIST -> "The list [seems capped](../your-system/http.md#pagination).";
             case UNHEALTHY_START ->
                 "Over a tenth of one kind of request (`--max-errors`) failed before any fault. If none was served, the run ends after the warm-up.";

@@ -13,6 +13,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.ProviderSource;
+import dev.faultline.harness.cluster.internal.FenceReport;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.RecordedHistoryReader;
 import dev.faultline.harness.internal.StartException;
@@ -28,12 +29,15 @@ import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.run.internal.settings.TestSettings;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TemporaryFolder;
+import dev.faultline.harness.store.internal.FenceFile;
+import dev.faultline.harness.store.internal.FenceSentences;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Seed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -53,6 +57,7 @@ final class StackSmokeRun {
     private final ProviderSource source;
     private final List<String> services;
     private final Test test;
+    private final List<FenceReport> fences = new ArrayList<>();
     private long runBegan;
     private TestDurations durations = new TestDurations(Duration.ZERO, Duration.ZERO);
 
@@ -145,6 +150,11 @@ final class StackSmokeRun {
         return durations;
     }
 
+    /** What became of the fence in each start of the stack. */
+    List<FenceReport> fences() {
+        return List.copyOf(fences);
+    }
+
     private int observeOnce(StackObserver observer) throws InterruptedException {
         return execute(
                 false,
@@ -223,6 +233,7 @@ final class StackSmokeRun {
             return GracefulShutdown.awaited(runner::stop, () -> {
                 try {
                     run(runner, report);
+                    FenceFile.read(folder).ifPresent(this::print);
                 } finally {
                     afterwards.run();
                 }
@@ -248,6 +259,13 @@ final class StackSmokeRun {
             // The report shows the last lines of the logs itself, and their files are not kept.
             report.startFailed(StartFailure.of(e).summary());
         }
+    }
+
+    private void print(FenceReport fence) {
+        fences.add(fence);
+        FenceSentences sentences = new FenceSentences(fence);
+        sentences.blockedWithGrant().ifPresent(console::line);
+        sentences.limitation().ifPresent(console::line);
     }
 
     private int print(ServiceStatusReport report, RunFolder folder) {

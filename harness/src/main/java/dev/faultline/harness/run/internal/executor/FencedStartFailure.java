@@ -1,0 +1,34 @@
+package dev.faultline.harness.run.internal.executor;
+
+import dev.faultline.checkers.internal.BadInputException;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.internal.StartException;
+import dev.faultline.harness.internal.StartFailure;
+import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.internal.FenceFile;
+import dev.faultline.harness.store.internal.FenceSentences;
+import java.util.Optional;
+
+/** A stack that does not start may need what the fence has blocked, so the error begins with that. */
+final class FencedStartFailure {
+    private FencedStartFailure() {}
+
+    /** The same kind of failure with the explanation, or the failure itself if the fence cannot explain it. */
+    static RuntimeException explained(RuntimeException failure, RunFolder folder) {
+        boolean loadBegan = folder.history().toFile().length() > 0;
+        Optional<String> blocked = loadBegan
+                ? Optional.empty()
+                : FenceFile.read(folder).flatMap(report -> new FenceSentences(report).blockedWithGrant());
+        if (blocked.isEmpty()) {
+            return failure;
+        }
+        StartFailure explained = StartFailure.of(failure).after(blocked.get() + ", and ");
+        if (failure instanceof BadInputException) {
+            return new BadInputException(explained.text(), failure);
+        }
+        if (failure instanceof ProviderException) {
+            return new ProviderException(explained.text(), failure);
+        }
+        return failure instanceof IllegalStateException ? new StartException(explained, failure) : failure;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.faultline.compose.internal;
+
+import com.github.dockerjava.api.model.HostConfig;
+import dev.faultline.checkers.internal.SettingException;
+import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.cluster.internal.HostAccess;
+import dev.faultline.harness.cluster.internal.HostAccess.Need;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the setting {@code outside}, and refuses the services that would reach this machine without it. */
+public final class OutsideSetting {
+    private OutsideSetting() {}
+
+    /** A relative path begins in the project's directory, as that of a mount does. */
+    public static OutsideAccess of(Setting section) {
+        List<String> grants = new ArrayList<>();
+        for (Setting grant : section.get(OutsideAccess.KEY).map(Setting::each).orElse(List.of())) {
+            String text = grant.text().matches("[.~].*") ? grant.path().toString() : grant.text();
+            try {
+                // A variable that is not set grants nothing.
+                grants.addAll(text.isEmpty() ? List.of() : new OutsideAccess(List.of(text)).grants());
+            } catch (SettingException e) {
+                throw grant.wrong(e.problem());
+            }
+        }
+        return new OutsideAccess(grants);
+    }
+
+    /** Blocks a run at the first service that lacks a grant. The message has the line that grants what all of them need. */
+    public static void require(OutsideAccess outside, Collection<Service> services) {
+        HostAccess access = new HostAccess(outside);
+        Map<Need, Service> needs = new LinkedHashMap<>();
+        for (Service service : services) {
+            if (service.replicas() > 0) {
+                access.missingFor(hostConfig(service)).forEach(need -> needs.putIfAbsent(need, service));
+            }
+        }
+        needs.entrySet().stream()
+                .findFirst()
+                .ifPresent(first -> first.getValue()
+                        .at()
+                        .blocksRun(access.refusal(first.getKey(), needs.keySet()) + " under x-faultline"));
+    }
+
+    private static HostConfig hostConfig(Service service) {
+        HostConfig config =
+                HostConfig.newHostConfig().withMounts(service.mounts().fixed());
+        Privileges.ofHost(service.at()).accept(config);
+        boolean hasPrivilegedHook = service.at().get("post_start", Setting::items).orElse(List.of()).stream()
+                .anyMatch(hook -> hook.get("privileged", Setting::yes).orElse(false));
+        return hasPrivilegedHook ? config.withPrivileged(true) : config;
+    }
+}
