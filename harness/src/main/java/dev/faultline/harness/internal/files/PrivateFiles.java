@@ -1,0 +1,59 @@
+package dev.faultline.harness.internal.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+
+/** Files that only their owner can read: by their mode, or on Windows by their access control list. */
+public final class PrivateFiles {
+    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
+
+    private PrivateFiles() {}
+
+    /**
+     * Creates an empty file, and returns its path.
+     *
+     * @throws java.nio.file.FileAlreadyExistsException if the name is taken
+     */
+    public static Path create(Path file) throws IOException {
+        if (hasModes(file)) {
+            return Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+        }
+        restrict(Files.createFile(file));
+        return file;
+    }
+
+    static void restrict(Path file) throws IOException {
+        if (hasModes(file)) {
+            Files.setPosixFilePermissions(file, OWNER_ONLY);
+            return;
+        }
+        AclFileAttributeView access = accessList(file);
+        access.setAcl(List.of(AclEntry.newBuilder()
+                .setType(AclEntryType.ALLOW)
+                .setPrincipal(access.getOwner())
+                .setPermissions(AclEntryPermission.values())
+                .build()));
+    }
+
+    /** Makes a file on Windows as private or as public as another one. */
+    static void copyAccessList(Path from, Path to) throws IOException {
+        accessList(to).setAcl(accessList(from).getAcl());
+    }
+
+    private static AclFileAttributeView accessList(Path file) {
+        return Files.getFileAttributeView(file, AclFileAttributeView.class);
+    }
+
+    private static boolean hasModes(Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+}
