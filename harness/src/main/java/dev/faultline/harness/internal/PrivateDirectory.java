@@ -1,0 +1,136 @@
+package dev.faultline.harness.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A directory for what only this user may read. It is outside the project and the results, so that no build context,
+ * commit or CI artifact takes its files. Naming a directory creates nothing.
+ */
+public final class PrivateDirectory {
+    private static final int DIGEST_BYTES = 6;
+    private static final int NAME_LENGTH_MAX = 40;
+
+    private final Path root;
+    private final Path path;
+
+    private PrivateDirectory(Path root, Path path) {
+        this.root = root;
+        this.path = path;
+    }
+
+    /** {@code $XDG_STATE_HOME/faultline}, or {@code ~/.local/state/faultline}. */
+    public static PrivateDirectory ofUser() {
+        return ofUser(System.getenv());
+    }
+
+    /** The XDG specification says to ignore a relative path, which would here lead into the project. */
+    public static PrivateDirectory ofUser(Map<String, String> environment) {
+        Path state = Path.of(environment.getOrDefault("XDG_STATE_HOME", ""));
+        if (!state.isAbsolute()) {
+            // Java reads the home from the user database, where a container's user may be missing.
+            Path home = Path.of(environment.getOrDefault("HOME", ""));
+            state = (home.isAbsolute() ? home : Path.of(System.getProperty("user.home"))).resolve(".local/state");
+        }
+        Path root = state.resolve("faultline");
+        return new PrivateDirectory(root, root);
+    }
+
+    public PrivateDirectory directory(String name) {
+        return new PrivateDirectory(root, path.resolve(name));
+    }
+
+    /** The directory of the project in this folder, such as {@code projects/shop-3f9c01a2b4d7}. */
+    public PrivateDirectory project(Path folder) {
+        return directory("projects").directoryFor(folder);
+    }
+
+    /** A subdirectory that belongs to a folder elsewhere. Links to that folder give the same one. */
+    PrivateDirectory directoryFor(Path folder) {
+        Path real = Files.exists(folder)
+                ? UncheckedIo.get("cannot read " + folder, folder::toRealPath)
+                : folder.toAbsolutePath().normalize();
+        String name = String.valueOf(real.getFileName()).replaceAll("[^\\w.-]", "_");
+        byte[] digest = Digests.sha256().digest(real.toString().getBytes(UTF_8));
+        return directory(name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX)) + "-"
+                        + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES));
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Creates the directory if it is missing. It and its parents up to {@code faultline} get the mode 0700, even if they exist. */
+    public Path create() throws IOException {
+        Files.createDirectories(path);
+        for (Path each = path; each != null && each.startsWith(root); each = each.getParent()) {
+            restrict(each, "rwx------", Set.of(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT));
+        }
+        return path;
+    }
+
+    /**
+     * Creates the directory before the work whose result it will hold.
+     *
+     * @throws IllegalArgumentException with one line if that fails
+     */
+    public void requireWritable() {
+        try {
+            create();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "XDG_STATE_HOME: cannot create " + path + "; set it to a directory outside the project that you can write to", e);
+        }
+    }
+
+    /**
+     * Creates the directory, and in it an empty file with the mode 0600.
+     *
+     * @throws FileAlreadyExistsException if the name is taken
+     */
+    public Path newFile(String name) throws IOException {
+        Path file = Files.createFile(create().resolve(name));
+        restrict(file, "rw-------", Set.of());
+        return file;
+    }
+
+    /** Like {@link #newFile}, but an existing file keeps its content. */
+    public Path file(String name) throws IOException {
+        Path file = create().resolve(name);
+        try {
+            Files.createFile(file);
+        } catch (FileAlreadyExistsException exists) {
+            // Only its mode may need a change.
+        }
+        restrict(file, "rw-------", Set.of());
+        return file;
+    }
+
+    private static void restrict(Path path, String mode, Set<AclEntryFlag> inheritance) throws IOException {
+        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
+            return;
+        }
+        AclFileAttributeView access = Files.getFileAttributeView(path, AclFileAttributeView.class);
+        access.setAcl(List.of(AclEntry.newBuilder()
+                .setType(AclEntryType.ALLOW)
+                .setPrincipal(access.getOwner())
+                .setPermissions(AclEntryPermission.values())
+                .setFlags(inheritance)
+                .build()));
+    }
+}
