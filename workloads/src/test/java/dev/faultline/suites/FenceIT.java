@@ -189,13 +189,22 @@ class FenceIT {
         Harness run = run("add", granted(), Map.of(), "--time-limit 2 --recovery-time 3s", 2);
 
         assertThat(run.verdict().causes().get(0).code()).isEqualTo("outside-blocked");
-        assertThat(run.output()).containsIgnoringCase("UNKNOWN  the fence blocked");
+        assertThat(run.output()).contains("1. the fence blocked", "to allow that traffic, set outside: [");
     }
 
     @Test
     @Tag("slow")
     void a_search_fences_the_host_of_a_service_in_no_group() throws Exception {
-        Harness run = run("", granted(), Map.of(), "--trap=every-write --recovery-time 3s", 0);
+        Path file = stack("", """
+              db: {<<: *service, entrypoint: perl /shop.pl}
+            x-faultline:
+              entry: web
+              groups: {web: {port: 8000, calls: [db]}, db: {port: 8000}}
+              client: {set: {add: "POST /{value}", read: "GET /"}}
+            """);
+
+        Harness run = Harness.run(
+                folder, "run", "--system=" + file, "--workload=set", "--trap=every-write", "--recovery-time=3s");
 
         assertThat(mail.connections).hasValue(0);
         assertThat(FenceFile.read(run.folder()).orElseThrow().blocked())

@@ -133,10 +133,13 @@ public final class ComposeSystem {
         return tests;
     }
 
-    /** Whether the file has an {@code x-faultline} section, valid or not. */
+    /** Whether the file has an {@code x-faultline} section, valid or not, with more than grants. */
     public static boolean hasSection(Path path, String word, Map<String, String> environment) {
         ComposeFile file = ComposeFile.read(SourceFiles.of(path, word, environment), environment);
-        return file.top().get(ComposeFile.SECTION).isPresent();
+        return file.top()
+                .get(ComposeFile.SECTION)
+                .filter(section -> !Section.hasOnlyGrants(section))
+                .isPresent();
     }
 
     /** The names of the file's containers in its order, such as {@code app} and, for a second replica, {@code app-2}. */

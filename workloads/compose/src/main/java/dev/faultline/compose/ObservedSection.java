@@ -2,11 +2,14 @@ package dev.faultline.compose;
 
 import dev.faultline.compose.internal.PublishedPort;
 import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.internal.init.BlockedComment;
 import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.internal.requests.RequestFile;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.cluster.internal.FenceReport;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.nio.file.Path;
@@ -23,7 +26,8 @@ import java.util.Optional;
  */
 public final class ObservedSection {
     /** The stack may not start without these settings of an existing section. */
-    private static final List<String> OF_START = List.of("once", "starts-within", CertificateSettings.KEY);
+    private static final List<String> OF_START =
+            List.of("once", "starts-within", CertificateSettings.KEY, OutsideAccess.KEY);
 
     private final Path path;
     private final Map<String, String> environment;
@@ -119,18 +123,20 @@ public final class ObservedSection {
         }
     }
 
-    /** The text of the section. */
-    public String text() {
-        return ComposeFile.SECTION + ":\n" + Section.leftOut(file) + observer.section();
+    /** The text of the section, which lists what the fence blocked in these starts of the stack. */
+    public String text(List<FenceReport> starts) {
+        return Section.HEADING + Section.leftOut(file) + BlockedComment.of(starts) + observer.section();
     }
 
     /** Adds the section, or replaces one that plain {@code init} wrote. Returns false if the user has changed that. */
-    public boolean save() {
-        if (file.top().get(ComposeFile.SECTION).isPresent()
-                && !Section.removeDraft(path, path.toString(), environment)) {
-            return false;
-        }
-        Section.append(path, path.toString(), text());
-        return true;
+    public boolean save(List<FenceReport> starts) {
+        boolean exists = file.top()
+                .get(ComposeFile.SECTION)
+                .filter(section -> !Section.hasOnlyGrants(section))
+                .isPresent();
+        Optional<String> replaced =
+                exists ? Section.unchangedDraft(path, path.toString(), environment) : Optional.of("");
+        replaced.ifPresent(old -> Section.write(path, path.toString(), text(starts), old));
+        return replaced.isPresent();
     }
 }

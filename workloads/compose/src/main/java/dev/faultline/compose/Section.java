@@ -1,13 +1,16 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.internal.OutsideSetting;
 import dev.faultline.compose.internal.init.DraftTarget;
 import dev.faultline.compose.internal.init.SectionDraft;
 import dev.faultline.compose.internal.init.UnclearStackException;
+import dev.faultline.compose.internal.init.WrittenGrants;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.compose.yaml.YamlFile;
 import dev.faultline.compose.yaml.internal.ToDoComments;
 import dev.faultline.compose.yaml.internal.ToDoList;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.internal.Resources;
 import dev.faultline.harness.option.internal.LauncherName;
 import java.nio.file.Path;
@@ -15,11 +18,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Generates the {@code x-faultline} section for a Compose file that has none yet. */
 public final class Section {
+    static final String HEADING = ComposeFile.SECTION + ":\n";
+
     private static final Pattern SERVICES = Pattern.compile("(?m)^\\uFEFF?( *)(?:services|include):");
 
     private Section() {}
@@ -44,25 +50,32 @@ public final class Section {
      */
     public static String addTo(Path path, String name, Map<String, String> environment) {
         String added = draft(path, name, environment, section -> {
-            throw section.wrong("already exists");
+            if (!hasOnlyGrants(section)) {
+                throw section.wrong("already exists");
+            }
+            return OutsideSetting.of(section);
         });
-        append(path, name, added);
+        write(path, name, added, "");
         return added;
     }
 
-    /** Removes the section if it ends the file exactly as {@link #addTo} writes it, and returns whether it did. */
-    static boolean removeDraft(Path path, String name, Map<String, String> environment) {
-        String text = WrittenText.of(path, name);
-        String draft;
+    /** A user may have to grant something before there is a section. */
+    static boolean hasOnlyGrants(Setting section) {
+        return section.hasEntries()
+                && section.entries().stream().map(Setting::name).allMatch(OutsideAccess.KEY::equals);
+    }
+
+    /** The section, if it ends the file exactly as {@link #addTo} writes it, apart from grants that were added before or after. */
+    static Optional<String> unchangedDraft(Path path, String name, Map<String, String> environment) {
+        String text = WrittenGrants.in(WrittenText.of(path, name)).rest();
         try {
-            draft = laidOut(draft(path, name, environment, section -> {}), text);
+            return Stream.<Function<Setting, OutsideAccess>>of(OutsideSetting::of, section -> OutsideAccess.NONE)
+                    .map(grants -> laidOut(draft(path, name, environment, grants), text))
+                    .filter(text::endsWith)
+                    .findFirst();
         } catch (UnclearStackException e) {
-            return false;
+            return Optional.empty();
         }
-        if (text.endsWith(draft)) {
-            WrittenText.edit(path, name, all -> all.substring(0, all.length() - draft.length()));
-        }
-        return text.endsWith(draft);
     }
 
     /** The file with references to its variables. */
@@ -70,12 +83,15 @@ public final class Section {
         return sources.read(file.project(), new YamlLoader(any -> text -> text));
     }
 
-    /** @param existing gets the section that the file has already */
-    private static String draft(Path path, String name, Map<String, String> environment, Consumer<Setting> existing) {
+    /** @param existing gets the section that the file has already, and returns its grants */
+    private static String draft(
+            Path path, String name, Map<String, String> environment, Function<Setting, OutsideAccess> existing) {
         SourceFiles sources = SourceFiles.of(path, name, environment);
         ToDoList problems = new ToDoList();
         ComposeFile file = ComposeFile.read(sources, environment, Optional.of(problems));
-        file.top().get(ComposeFile.SECTION).ifPresent(existing);
+        OutsideAccess granted = file.top().get(ComposeFile.SECTION, existing).orElse(OutsideAccess.NONE);
+        OutsideSetting.refusal(granted, file.services().values())
+                .ifPresent(refusal -> problems.accept(refusal.service().name() + " " + refusal.problem()));
         // A name in lower case is usually meant for a shell in the container.
         List<String> unset = file.missing().stream()
                 .filter(variable -> variable.matches("[A-Z_\\d]{2,}"))
@@ -85,7 +101,9 @@ public final class Section {
                     + String.join(", ", unset) + ".");
         }
         String toDo = new ToDoComments(name, file.project().path(".")).of(problems.items());
-        return ComposeFile.SECTION + ":\n" + toDo + leftOut(file)
+        return HEADING
+                + toDo
+                + leftOut(file)
                 + SectionDraft.of(
                         file.services().values(),
                         file.top(),
@@ -106,18 +124,27 @@ public final class Section {
         return (gap + added.indent(margin.length())).replaceAll("\r?\n", lineBreak);
     }
 
-    static void append(Path path, String name, String added) {
-        String before = WrittenText.of(path, name);
-        String all = laidOut(added, before);
-        try {
-            YamlFile.parse(before + all, name, text -> text).need(ComposeFile.SECTION);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    name + ": cannot append to this file; add the " + ComposeFile.SECTION + " section by hand ("
-                            + LauncherName.command("init --schema") + " describes it)",
-                    e);
-        }
-        WrittenText.append(path, name, all);
+    /**
+     * Ends the file with this section, and moves the user's grants into it.
+     *
+     * @param replaced the text at the file's end that it replaces
+     */
+    static void write(Path path, String name, String section, String replaced) {
+        WrittenText.edit(path, name, text -> {
+            WrittenGrants grants = WrittenGrants.in(text);
+            String before = grants.rest().substring(0, grants.rest().length() - replaced.length());
+            String all = before + laidOut(HEADING + grants.lines() + section.substring(HEADING.length()), before);
+            try {
+                YamlFile.parse(all.replaceFirst("^\\uFEFF", ""), name, same -> same)
+                        .need(ComposeFile.SECTION);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        name + ": cannot append to this file; add the " + ComposeFile.SECTION + " section by hand ("
+                                + LauncherName.command("init --schema") + " describes it)",
+                        e);
+            }
+            return all;
+        });
     }
 
     static String leftOut(ComposeFile file) {

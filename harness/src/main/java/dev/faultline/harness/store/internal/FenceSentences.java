@@ -23,15 +23,15 @@ public record FenceSentences(FenceReport report) {
         return all.isEmpty() ? Optional.empty() : Optional.of("the fence blocked " + named + rest);
     }
 
-    /** The same, with the setting that would let the named attempts pass. */
-    public Optional<String> blockedWithGrant() {
+    /** The setting that would let the named attempts pass, as a clause. */
+    public Optional<String> remedy() {
         List<String> grants = report.blocked().stream()
                 .limit(NAMED_MAX)
                 .flatMap(attempts -> grant(attempts).stream())
                 .toList();
         String line = OutsideAccess.line(
                 Stream.concat(report.granted().stream(), grants.stream()).toList());
-        return blocked().map(sentence -> grants.isEmpty() ? sentence : sentence + " (to allow that, set " + line + ")");
+        return grants.isEmpty() ? Optional.empty() : Optional.of("to allow that traffic, set " + line);
     }
 
     /** That there was no fence, or what it could not do; empty if it held. */

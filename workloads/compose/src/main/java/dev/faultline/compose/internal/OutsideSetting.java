@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads the setting {@code outside}, and refuses the services that would reach this machine without it. */
 public final class OutsideSetting {
@@ -31,8 +32,18 @@ public final class OutsideSetting {
         return new OutsideAccess(grants);
     }
 
-    /** Blocks a run at the first service that lacks a grant. The message has the line that grants what all of them need. */
+    /** @param problem continues the service's name, and has the line that grants what all services need */
+    public record Refusal(Service service, String problem) {}
+
+    /** @throws IllegalArgumentException in one line if a service lacks a grant */
     public static void require(OutsideAccess outside, Collection<Service> services) {
+        refusal(outside, services).ifPresent(refusal -> {
+            throw refusal.service().at().wrong(refusal.problem());
+        });
+    }
+
+    /** The first service that lacks a grant. */
+    public static Optional<Refusal> refusal(OutsideAccess outside, Collection<Service> services) {
         HostAccess access = new HostAccess(outside);
         Map<Need, Service> needs = new LinkedHashMap<>();
         for (Service service : services) {
@@ -40,11 +51,10 @@ public final class OutsideSetting {
                 access.missingFor(hostConfig(service)).forEach(need -> needs.putIfAbsent(need, service));
             }
         }
-        needs.entrySet().stream()
+        return needs.entrySet().stream()
                 .findFirst()
-                .ifPresent(first -> first.getValue()
-                        .at()
-                        .blocksRun(access.refusal(first.getKey(), needs.keySet()) + " under x-faultline"));
+                .map(first -> new Refusal(
+                        first.getValue(), access.refusal(first.getKey(), needs.keySet()) + " under x-faultline"));
     }
 
     private static HostConfig hostConfig(Service service) {

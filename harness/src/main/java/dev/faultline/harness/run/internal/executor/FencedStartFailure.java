@@ -16,13 +16,16 @@ final class FencedStartFailure {
     /** The same kind of failure with the explanation, or the failure itself if the fence cannot explain it. */
     static RuntimeException explained(RuntimeException failure, RunFolder folder) {
         boolean loadBegan = folder.history().toFile().length() > 0;
-        Optional<String> blocked = loadBegan
-                ? Optional.empty()
-                : FenceFile.read(folder).flatMap(report -> new FenceSentences(report).blockedWithGrant());
+        Optional<FenceSentences> fence =
+                loadBegan ? Optional.empty() : FenceFile.read(folder).map(FenceSentences::new);
+        Optional<String> blocked = fence.flatMap(FenceSentences::blocked);
         if (blocked.isEmpty()) {
             return failure;
         }
-        StartFailure explained = StartFailure.of(failure).after(blocked.get() + ", and ");
+        String remedy = fence.flatMap(FenceSentences::remedy)
+                .map(clause -> " (" + clause + ")")
+                .orElse("");
+        StartFailure explained = StartFailure.of(failure).after(blocked.get() + remedy + ", and ");
         if (failure instanceof BadInputException) {
             return new BadInputException(explained.text(), failure);
         }

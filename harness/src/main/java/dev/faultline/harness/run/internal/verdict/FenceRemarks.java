@@ -26,7 +26,7 @@ record FenceRemarks(Optional<FenceReport> report) {
         if (causes.stream().map(Reason::code).anyMatch(OF_NO_SERVICE::contains)) {
             Cause cause = Cause.OUTSIDE_BLOCKED;
             sentences()
-                    .flatMap(FenceSentences::blockedWithGrant)
+                    .flatMap(FenceSentences::blocked)
                     .map(blocked -> new Reason(cause.code(), blocked, cause.remedy(), null, cause.group(), null, null))
                     .ifPresent(all::add);
         }
@@ -39,9 +39,12 @@ record FenceRemarks(Optional<FenceReport> report) {
         List<Remark> remarks = new ArrayList<>();
         if (causes.stream().map(Reason::code).noneMatch(Cause.OUTSIDE_BLOCKED.code()::equals)) {
             sentences()
-                    .flatMap(FenceSentences::blockedWithGrant)
+                    .flatMap(FenceSentences::blocked)
                     .ifPresent(blocked -> remarks.add(new Remark(VerdictDetailLines.FENCE + " blocked", blocked)));
         }
+        sentences()
+                .flatMap(FenceSentences::remedy)
+                .ifPresent(remedy -> remarks.add(new Remark(VerdictDetailLines.FENCE + " remedy", remedy)));
         sentences()
                 .flatMap(FenceSentences::limitation)
                 .ifPresent(limit -> remarks.add(new Remark(VerdictDetailLines.FENCE + " missing", limit)));

@@ -24,8 +24,9 @@ class FenceRemarksTest {
                     new Blocked("jobs", Kind.LOOKUP, "hooks.example.test", 0, 8)));
 
     private static final String SENTENCE =
-            "the fence blocked 1,077 connections from web to 192.0.2.7:25, the lookup of hooks.example.test by jobs"
-                    + " (to allow that, set outside: [SYS_TIME, 192.0.2.7:25, hooks.example.test:PORT])";
+            "the fence blocked 1,077 connections from web to 192.0.2.7:25, the lookup of hooks.example.test by jobs";
+    private static final String REMEDY =
+            "to allow that traffic, set outside: [SYS_TIME, 192.0.2.7:25, hooks.example.test:PORT]";
 
     @TempDir
     Path directory;
@@ -39,7 +40,7 @@ class FenceRemarksTest {
         VerdictRecord verdict = with(BLOCKING).verdict(directory);
 
         assertThat(verdict.verdict()).isEqualTo("valid");
-        assertThat(verdict.story()).contains(SENTENCE);
+        assertThat(verdict.story()).containsSequence(SENTENCE, REMEDY);
     }
 
     @Test
@@ -49,7 +50,7 @@ class FenceRemarksTest {
 
         assertThat(verdict.causes()).map(VerdictRecord.Reason::code).startsWith("outside-blocked", "unhealthy-start");
         assertThat(verdict.sentence()).startsWith(SENTENCE);
-        assertThat(verdict.story()).doesNotContain(SENTENCE);
+        assertThat(verdict.story()).contains(REMEDY).doesNotContain(SENTENCE);
         assertThat(Symptoms.orCauses(verdict)).containsExactly("unhealthy-start");
     }
 

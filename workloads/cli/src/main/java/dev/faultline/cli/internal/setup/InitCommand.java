@@ -213,7 +213,7 @@ public final class InitCommand implements Callable<Integer> {
         }
         if (observer.problem().isPresent()) {
             if (requests == null || observer.hasRequest()) {
-                print("not written to " + file + ":", section.text());
+                print("not written to " + file + ":", section.text(stack.fences()));
             }
             System.out.println("FAILED  " + observer.problem().get());
             if (requests == null) {
@@ -225,7 +225,7 @@ public final class InitCommand implements Callable<Integer> {
             return ExitCode.INVALID;
         }
         Optional<SecretVariables> secrets = section.requests().map(RequestFile::variables);
-        String text = section.text(); // This names the variables.
+        String text = section.text(stack.fences()); // This names the variables.
         if (secrets.isPresent() && !secrets.get().unset().isEmpty()) {
             secrets.get().saveTo(section.envFile());
             System.out.println("added to " + section.envFile() + ", which you should not commit: "
@@ -235,7 +235,7 @@ public final class InitCommand implements Callable<Integer> {
                         + "; add it to .gitignore, and if it is tracked, run git rm --cached on it");
             }
         }
-        if (!section.save()) {
+        if (!section.save(stack.fences())) {
             print("not written to " + file + ", which has a section of yours:", text);
             System.out.println(
                     "next: copy the settings that you want, or delete your section and run this command again");

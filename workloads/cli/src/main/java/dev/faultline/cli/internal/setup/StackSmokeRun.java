@@ -264,7 +264,8 @@ final class StackSmokeRun {
     private void print(FenceReport fence) {
         fences.add(fence);
         FenceSentences sentences = new FenceSentences(fence);
-        sentences.blockedWithGrant().ifPresent(console::line);
+        sentences.blocked().ifPresent(console::line);
+        sentences.remedy().ifPresent(console::line);
         sentences.limitation().ifPresent(console::line);
     }
 

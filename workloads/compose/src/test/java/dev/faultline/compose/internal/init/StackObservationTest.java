@@ -65,12 +65,12 @@ class StackObservationTest {
     @Test
     void the_ports_are_those_that_the_services_have_opened_for_others() {
         assertThat(seen.traffic.ports("app")).containsExactly(80);
-        assertThat(section.text()).contains("port: 6543  # Observed: another group connects to it.");
+        assertThat(section.text(List.of())).contains("port: 6543  # Observed: another group connects to it.");
     }
 
     @Test
     void a_connection_is_a_call_only_if_the_request_needs_it() {
-        assertThat(section.text())
+        assertThat(section.text(List.of()))
                 .contains("calls: [db]  # Observed:", "it connects to cache too.", "Only GET requests were sent.");
         assertThat(NamedGroup.names(seen.stores())).containsExactly("db");
     }
@@ -79,7 +79,7 @@ class StackObservationTest {
     void an_outage_without_one_member_is_reported_and_raises_no_quorum() {
         seen.withoutMember.put(group("app"), Map.entry("app-2", new Effect(Service.STOPPED, 20)));
 
-        assertThat(section.text())
+        assertThat(section.text(List.of()))
                 .contains("with app-2 paused, the request still failed after 20 s. That is an outage", "quorum: 1 ");
     }
 
@@ -88,7 +88,7 @@ class StackObservationTest {
         seen.containers.put("db", new ContainerFacts("postgres", List.of("/tables", "/wal")));
         seen.containers.put("cache", new ContainerFacts("redis", List.of("/dump")));
 
-        assertThat(section.text())
+        assertThat(section.text(List.of()))
                 .contains("it writes to /tables and /wal")
                 .containsOnlyOnce("data: ")
                 .contains("data: /dump");
@@ -100,17 +100,18 @@ class StackObservationTest {
         ObservedSection again = new ObservedSection(file, Map.of(), List.of());
 
         assertThat(again.trial()).isNotNull();
-        assertThat(again.save()).isTrue();
-        assertThat(file).hasContent(STACK + "\n" + again.text());
+        assertThat(again.save(List.of())).isTrue();
+        assertThat(file).hasContent(STACK + "\n" + again.text(List.of()));
     }
 
     @Test
     void it_keeps_a_section_that_the_user_may_have_changed() throws IOException {
-        assertThat(section.save()).isTrue();
+        assertThat(section.save(List.of())).isTrue();
         assertThat(ComposeSystem.of(file.toString())).isNotNull();
         String text = Files.readString(file);
 
-        assertThat(new ObservedSection(file, Map.of(), List.of()).save()).isFalse();
+        assertThat(new ObservedSection(file, Map.of(), List.of()).save(List.of()))
+                .isFalse();
         assertThat(file).hasContent(text);
     }
 
@@ -124,12 +125,14 @@ class StackObservationTest {
                   kv: {image: etcd, scale: 3}
                 """;
         Files.writeString(file, stack.formatted("flags"));
-        assertThat(new ObservedSection(file, Map.of(), List.of()).text()).contains("entry: front");
+        assertThat(new ObservedSection(file, Map.of(), List.of()).text(List.of()))
+                .contains("entry: front");
 
         Files.writeString(file, stack.formatted("kv"));
-        assertThat(new ObservedSection(file, Map.of(), List.of()).text())
+        assertThat(new ObservedSection(file, Map.of(), List.of()).text(List.of()))
                 .contains("entry: kv", "front is only a console");
-        assertThat(new ObservedSection(file, Map.of(), List.of("/a")).text()).contains("entry: front");
+        assertThat(new ObservedSection(file, Map.of(), List.of("/a")).text(List.of()))
+                .contains("entry: front");
     }
 
     @Test

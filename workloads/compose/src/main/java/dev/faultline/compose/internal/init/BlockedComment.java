@@ -1,0 +1,43 @@
+package dev.faultline.compose.internal.init;
+
+import dev.faultline.harness.cluster.internal.FenceReport;
+import dev.faultline.harness.cluster.internal.FenceReport.Blocked;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
+import dev.faultline.harness.store.internal.FenceSentences;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The comment by which {@code init} lists what the fence blocked. It grants nothing. */
+public final class BlockedComment {
+    private static final int LISTED_MAX = 20;
+
+    private BlockedComment() {}
+
+    /** The lines for a drafted section, from the reports of each start of the stack; empty if nothing was blocked. */
+    public static String of(List<FenceReport> starts) {
+        Map<Blocked, Long> counts = new LinkedHashMap<>();
+        starts.stream()
+                .flatMap(start -> start.blocked().stream())
+                .forEach(blocked -> counts.merge(blocked.times(0), blocked.count(), Long::sum));
+        if (counts.isEmpty()) {
+            return "";
+        }
+        List<Blocked> listed = counts.entrySet().stream()
+                .limit(LISTED_MAX)
+                .map(entry -> entry.getKey().times(entry.getValue()))
+                .toList();
+        List<String> grants = Stream.concat(
+                        starts.get(0).granted().stream(),
+                        listed.stream().flatMap(blocked -> FenceSentences.grant(blocked).stream()))
+                .toList();
+        return listed.stream()
+                        .map(blocked -> "  # Blocked: " + FenceSentences.phrase(blocked) + ".\n")
+                        .collect(Collectors.joining())
+                + (counts.size() > LISTED_MAX ? "  # Blocked: " + (counts.size() - LISTED_MAX) + " more.\n" : "")
+                + "  # If the stack needs one of these, add a mock as a service, or grant it:\n"
+                + "  # " + OutsideAccess.line(grants) + "\n";
+    }
+}
