@@ -111,7 +111,7 @@ runs:
       with:
         path: ${{ runner.temp }}/faultline-images.tar
         key: ${{ steps.built.outputs.key }}
-    # A job that times out counts as cancelled. Packet captures can hold passwords, and each link would become a copy.
+    # A job that times out counts as cancelled. An older release leaves unmasked captures among the results, and each link would become a copy.
     - if: ${{ always() && steps.test.outputs.work != '' }}
       id: upload
       uses: actions/upload-artifact@v7

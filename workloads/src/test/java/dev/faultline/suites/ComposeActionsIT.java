@@ -77,6 +77,7 @@ class ComposeActionsIT {
         assertThat(run.output()).contains("db: cut short by kill db", "its effect was not measured");
         assertThat(folder.resolve("ran")).hasContent("n1");
         assertThat(Files.readString(stored.capture("n1"), ISO_8859_1)).contains("POST /v3/kv/compaction");
-        assertThat(stored.report()).content().contains("href=\"captures/n1.pcap\"");
+        assertThat(run.output()).contains("the packet captures are in " + stored.captures());
+        assertThat(stored.path().resolve("captures")).doesNotExist();
     }
 }

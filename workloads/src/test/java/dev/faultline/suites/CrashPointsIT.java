@@ -2,6 +2,7 @@ package dev.faultline.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.internal.PrivateDirectory;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.internal.CrashTrialsRecord;
@@ -144,9 +145,10 @@ class CrashPointsIT {
 
     /** The size of each file in the kept data directory of n1. */
     private static Map<String, Long> keptFiles(Harness run) throws IOException {
-        assertThat(run.verdict().story()).anyMatch(line -> line.contains("captures/n1-data.tar.gz"));
         Map<String, Long> sizes = new TreeMap<>();
         Path file = run.folder().captures().resolve("n1-data.tar.gz");
+        assertThat(file).startsWith(PrivateDirectory.ofUser().path());
+        assertThat(run.verdict().story()).anyMatch(line -> line.contains(file.toString()));
         try (var tar = new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(file)))) {
             for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 sizes.put(Path.of(entry.getName()).normalize().toString(), entry.getSize());

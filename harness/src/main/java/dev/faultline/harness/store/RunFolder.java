@@ -1,5 +1,6 @@
 package dev.faultline.harness.store;
 
+import dev.faultline.harness.internal.CaptureStore;
 import dev.faultline.harness.internal.ResultsDirectory;
 import dev.faultline.harness.internal.UncheckedIo;
 import java.io.IOException;
@@ -215,9 +216,13 @@ public record RunFolder(Path path) {
         return path.resolve("service logs").resolve(service + ".log");
     }
 
-    /** The directory of the packet captures and of kept data directories. They may contain passwords, so it is not passed on with the run. */
+    /**
+     * The directory of the packet captures, kept data directories and crash images. They may contain passwords, so it is
+     * outside the results, where only this user can read it. Runs of release 0.8 and older contain it.
+     */
     public Path captures() {
-        return path.resolve("captures");
+        Path inside = path.resolve("captures");
+        return Files.isDirectory(inside) ? inside : CaptureStore.ofUser().of(path);
     }
 
     /** The packets that entered and left a node, in a run with {@code --capture}. */

@@ -184,7 +184,7 @@ class ResultsServerTest {
 
     @Test
     void the_zip_holds_every_plain_file_but_packet_captures_and_follows_no_link() throws Exception {
-        Files.createDirectories(run.captures());
+        Files.createDirectories(run.path().resolve("captures"));
         Files.writeString(run.capture("n1"), "AUTH hunter2");
         byte[] zip = HttpClient.newHttpClient()
                 .send(

@@ -25,7 +25,7 @@ public final class CrashImagePicture {
 
     private CrashImagePicture() {}
 
-    /** The script that starts the server on the image, wherever the run has been moved; empty if the image was not kept. */
+    /** The script that starts the server on the image; empty if the image was not kept. */
     public static Optional<Path> startScript(Failure failure, RunFolder run) {
         return Optional.ofNullable(failure.script()).map(run.path()::resolve);
     }

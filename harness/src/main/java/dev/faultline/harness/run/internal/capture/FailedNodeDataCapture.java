@@ -4,7 +4,9 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.HasContainerData;
+import dev.faultline.harness.internal.CaptureStore;
 import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.FailedStarts;
@@ -16,7 +18,6 @@ import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,11 +27,13 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Keeps the data directory of each node that cannot start, so that its developers can repeat the failure without a fault. Masking a
- * secret would break the files' checksums, so the archive lies among the packet captures, which are never passed on with a run.
+ * secret would break the files' checksums, so the archive goes to the {@link CaptureStore}.
  */
 public record FailedNodeDataCapture(SystemUnderTest system, RunFolder folder, Clock clock) implements RunParticipant {
     /** The limit on each compressed archive. */
     private static final int MEBIBYTES_MAX = 100;
+
+    private static final long BYTES_MAX = (long) MEBIBYTES_MAX << 20;
 
     /** An archive is named after its node, with this ending. */
     public static final String SUFFIX = "-data.tar.gz";
@@ -57,51 +60,66 @@ public record FailedNodeDataCapture(SystemUnderTest system, RunFolder folder, Cl
             return "was not kept, because the system declares none"
                     + (system.origin().isPresent() ? " in x-faultline.data" : "");
         }
-        Path file = folder.captures().resolve(name + SUFFIX);
         try {
-            PacketCapture.createPrivate(folder.captures());
-            boolean whole = false;
-            try {
-                whole = copy(cluster, cluster.node(name), file);
-            } finally {
-                if (!whole) {
-                    Files.deleteIfExists(file);
-                }
-            }
-            return whole
-                    ? "is in the run's " + folder.path().relativize(file) + ", and may hold secrets"
-                    : "was not kept, because it exceeds " + MEBIBYTES_MAX
-                            + " MiB when compressed; --leave-running keeps the containers";
+            Path file = CaptureStore.ofUser()
+                    .add(folder.path(), name + SUFFIX, to -> copy(cluster, cluster.node(name), to));
+            return "is in " + file + ", and may hold secrets";
+        } catch (TooLargeException e) {
+            return "was not kept, because it exceeds " + MEBIBYTES_MAX
+                    + " MiB when compressed; --leave-running keeps the containers";
         } catch (IOException | RuntimeException e) {
             return "could not be kept: " + e.getMessage();
         }
     }
 
-    /** Returns false if the archive is too large. */
-    private boolean copy(Cluster cluster, Node node, Path file) throws IOException {
+    private static final class TooLargeException extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private static final class CountingGzipStream extends GZIPOutputStream {
+        CountingGzipStream(OutputStream out) throws IOException {
+            super(out, 1 << 16);
+        }
+
+        long compressedBytes() {
+            return def.getBytesWritten();
+        }
+    }
+
+    private static void requireWithinLimit(long bytes) throws TooLargeException {
+        if (bytes > BYTES_MAX) {
+            throw new TooLargeException();
+        }
+    }
+
+    private void compress(InputStream tar, OutputStream archive) throws IOException {
+        long deadline = clock.nanos() + COPY_TIMEOUT.toNanos();
+        CountingGzipStream out = new CountingGzipStream(archive);
+        for (byte[] part = tar.readNBytes(1 << 20); part.length > 0; part = tar.readNBytes(1 << 20)) {
+            if (clock.nanos() > deadline) {
+                throw new IOException("the copy did not finish within " + COPY_TIMEOUT.toSeconds() + " s");
+            }
+            out.write(part);
+            requireWithinLimit(out.compressedBytes());
+        }
+        out.finish();
+        requireWithinLimit(out.compressedBytes());
+    }
+
+    private void copy(Cluster cluster, Node node, Path file) throws IOException {
         // The last attempt to start may still be changing the files.
         Await.until(
                 clock,
                 EXIT_TIMEOUT,
                 Duration.ofMillis(100),
                 () -> system.process(node).isEmpty());
-        long bytesMax = (long) MEBIBYTES_MAX << 20;
         Optional<InputStream> exported =
                 cluster instanceof HasContainerData containers ? containers.exportData(node) : Optional.empty();
         if (exported.isPresent()) {
-            long deadline = clock.nanos() + COPY_TIMEOUT.toNanos();
-            try (InputStream tar = exported.get();
-                    OutputStream out = new GZIPOutputStream(Files.newOutputStream(file), 1 << 16)) {
-                for (byte[] part = tar.readNBytes(1 << 20);
-                        part.length > 0 && Files.size(file) <= bytesMax;
-                        part = tar.readNBytes(1 << 20)) {
-                    if (clock.nanos() > deadline) {
-                        throw new IOException("the copy did not finish within " + COPY_TIMEOUT.toSeconds() + " s");
-                    }
-                    out.write(part);
-                }
+            try (InputStream tar = exported.get()) {
+                SafeFiles.write(file, out -> compress(tar, out));
             }
-            return Files.size(file) <= bytesMax;
+            return;
         }
         String directory =
                 system instanceof HasDisk disk ? disk.dataDirectory() : ((HasBackups) system).dataDirectory();
@@ -116,13 +134,11 @@ public record FailedNodeDataCapture(SystemUnderTest system, RunFolder folder, Cl
                                 script,
                                 "packing the data",
                                 directory,
-                                Long.toString(bytesMax + 1),
+                                Long.toString(BYTES_MAX + 1),
                                 ON_NODE));
-        if (Long.parseLong(node.shell().exec("stat", "-c", "%s", ON_NODE).orThrow()) > bytesMax) {
-            return false;
-        }
+        requireWithinLimit(
+                Long.parseLong(node.shell().exec("stat", "-c", "%s", ON_NODE).orThrow()));
         packed.orThrow();
         node.shell().download(ON_NODE, file);
-        return true;
     }
 }

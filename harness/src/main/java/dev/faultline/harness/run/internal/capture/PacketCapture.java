@@ -5,6 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.proxy.ProxiedNetwork;
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.internal.CaptureStore;
 import dev.faultline.harness.internal.Resources;
 import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.run.internal.RunParticipant;
@@ -13,8 +14,6 @@ import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class PacketCapture implements RunParticipant {
     private final Clock clock;
     private final Map<Node, Long> recorders = new ConcurrentHashMap<>();
 
-    /** @param notes receives a line for each capture that is incomplete or missing */
+    /** @param notes receives the place of the captures, and a line for each that is incomplete or missing */
     public PacketCapture(RunFolder folder, Clock clock, Consumer<String> notes) {
         this.folder = folder;
         this.notes = notes;
@@ -70,16 +69,19 @@ public final class PacketCapture implements RunParticipant {
         });
     }
 
-    /** Stops recording and copies the files into the run's directory. It throws nothing, because no verdict depends on them. */
+    /** Stops recording and copies the files to this machine. It throws nothing, because no verdict depends on them. */
     @Override
     public void beforeTearDown(Cluster cluster) {
-        cluster.map(List.copyOf(recorders.keySet()), node -> collect(node, folder.capture(node.name()))).stream()
+        cluster.map(List.copyOf(recorders.keySet()), this::collect).stream()
                 .filter(note -> !note.isEmpty())
                 .sorted()
                 .forEach(notes);
+        if (Files.isDirectory(folder.captures())) {
+            notes.accept("the packet captures are in " + folder.captures());
+        }
     }
 
-    private String collect(Node node, Path file) {
+    private String collect(Node node) {
         Shell shell = node.shell();
         long pid = Objects.requireNonNull(recorders.get(node));
         String note;
@@ -88,8 +90,7 @@ public final class PacketCapture implements RunParticipant {
             Await.until(clock, TIMEOUT, POLL, () -> !runs(shell, pid));
             note = log(shell);
             if (exists(shell, FILE)) {
-                createPrivate(Objects.requireNonNull(file.getParent()));
-                shell.download(FILE, file);
+                CaptureStore.ofUser().add(folder.path(), node.name() + ".pcap", file -> shell.download(FILE, file));
             } else {
                 note = "it was not written. " + note;
             }
@@ -97,14 +98,6 @@ public final class PacketCapture implements RunParticipant {
             note = "it could not be collected: " + e.getMessage();
         }
         return note.isEmpty() ? "" : "the packet capture of " + node + ": " + note;
-    }
-
-    /** Captures are not masked, so other users of this machine must not read them. */
-    public static void createPrivate(Path directory) throws IOException {
-        Files.createDirectories(directory);
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-        }
     }
 
     private static boolean exists(Shell shell, String file) {

@@ -7,11 +7,12 @@ import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.internal.HasContainerData;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.internal.trap.DiskHelper;
+import dev.faultline.harness.internal.CaptureStore;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.Progress;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.connection.ClientConnector;
 import dev.faultline.harness.run.internal.RunParticipant;
-import dev.faultline.harness.run.internal.capture.PacketCapture;
 import dev.faultline.harness.run.internal.crashimages.ImageCheck.Result;
 import dev.faultline.harness.run.internal.crashimages.ImageServer.ClockOffset;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
@@ -19,6 +20,7 @@ import dev.faultline.harness.run.internal.settings.ExtendLoadOption;
 import dev.faultline.harness.run.internal.settings.Setting;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RunFolder;
+import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord;
 import dev.faultline.harness.store.internal.crashimages.CrashImagesRecord.Failure;
 import dev.faultline.harness.time.Clock;
@@ -171,34 +173,33 @@ public final class CrashImageDrill implements RunParticipant {
 
     private DiskRecording endRecording(Node node) {
         new DiskHelper(node.shell()).command("end-recording");
-        Path copy = folder.path().resolve("recorded-calls.tmp");
-        node.shell().download(RECORDED_CALLS, copy);
-        try {
-            List<String> lines = Files.readAllLines(copy);
-            Files.delete(copy);
-            return new DiskRecording(lines, isStrict());
+        try (TemporaryFolder temporary = TemporaryFolder.create("calls")) {
+            Path copy = temporary.path().resolve("calls");
+            node.shell().download(RECORDED_CALLS, copy);
+            return new DiskRecording(Files.readAllLines(copy), isStrict());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** The archive and the script may hold secrets, so they lie among the captures, which are never passed on with a run. */
+    /** The archive and the script may hold secrets, so they stay outside the results. */
     private void keep(Field field, ImageCheck check, String key, ImageDiagnosis diagnosis, Result result) {
         CrashImage image = diagnosis.image();
         String name = "crash-image-" + (failures.size() + 1);
-        Path archive = folder.captures().resolve(name + ".tar.gz");
-        Path script = folder.captures().resolve(name + ".sh");
-        boolean kept = false;
+        String archive = null;
+        String script = null;
         try {
-            PacketCapture.createPrivate(folder.captures());
-            check.server().archive(new ImageBuildCommands(image), archive);
-            Files.writeString(
-                    script,
-                    ((HasContainerData) field.cluster())
-                            .startScript(
-                                    check.server().node(), test.system().ports().client()));
-            script.toFile().setExecutable(true);
-            kept = true;
+            CaptureStore store = CaptureStore.ofUser();
+            archive = store.add(
+                            folder.path(),
+                            name + ".tar.gz",
+                            file -> check.server().archive(new ImageBuildCommands(image), file))
+                    .toString();
+            String start = ((HasContainerData) field.cluster())
+                    .startScript(check.server().node(), test.system().ports().client());
+            Path program = store.add(folder.path(), name + ".sh", file -> SafeFiles.write(file, start));
+            program.toFile().setExecutable(true);
+            script = program.toString();
         } catch (IOException | RuntimeException e) {
             LOG.warn("the crash image could not be kept", e);
         }
@@ -215,8 +216,8 @@ public final class CrashImageDrill implements RunParticipant {
                 image.nanos() + toHistory,
                 diagnosis.calls(toHistory),
                 result.log().stream().map(Secrets::mask).toList(),
-                kept ? folder.path().relativize(archive).toString() : null,
-                kept ? folder.path().relativize(script).toString() : null,
+                archive,
+                script,
                 image.killed()));
     }
 }

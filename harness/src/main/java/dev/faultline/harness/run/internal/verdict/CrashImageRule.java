@@ -66,8 +66,9 @@ final class CrashImageRule {
                         .forEach(line -> results.add(new RuleResult.Remark("log", "log: " + Excerpts.line(line))));
             }
             if (failure.script() != null) {
-                results.add(new RuleResult.Remark(
-                        "script", "the run's " + failure.script() + " starts the server on this image"));
+                String owner = failure.script().startsWith("captures") ? "the run's " : "";
+                results.add(
+                        new RuleResult.Remark("script", owner + failure.script() + " starts the server on this image"));
             }
         }
         return results;

@@ -44,7 +44,7 @@ public record CrashImagesRecord(
      * @param nanos when the power fails, on the history's clock
      * @param calls the last file calls before that, and the guilty ones
      * @param log the last lines of the server's output
-     * @param image the image's archive, relative to the run's directory; null if it could not be kept
+     * @param image the path of the image's archive, in older runs relative to the run's directory; null if it could not be kept
      * @param script starts the server on the image, and lies beside it
      * @param killed whether a kill leaves this image, so that no power failure is needed
      */

@@ -250,7 +250,7 @@ final class SettingOptions {
                 flag(
                         Setting.CAPTURE,
                         "Captures each node's network traffic and keeps at most 64 MiB as a pcap file. These"
-                                + " files may contain passwords, so they are left out when you download a run as a zip file."));
+                                + " files may contain passwords, so they are stored outside the results, where only you can read them."));
     }
 
     private static OptionSpec.Builder flag(Setting<Boolean> setting, String help) {
