@@ -3,6 +3,7 @@ package dev.faultline.compose;
 import dev.faultline.compose.internal.ConfigsAndSecrets;
 import dev.faultline.compose.internal.DependsOnCondition;
 import dev.faultline.compose.internal.EnvExample;
+import dev.faultline.compose.internal.PrivateVariables;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.SharedNetwork;
 import dev.faultline.compose.internal.Volumes;
@@ -173,6 +174,7 @@ record ComposeFile(
         if (!sources.start().equals(sources.folder()) && !known.containsKey("COMPOSE_ENV_FILES")) {
             known = DotEnv.over(sources.folder(), known, referenced::add);
         }
+        new PrivateVariables(sources.folder()).read(environment).forEach(known::putIfAbsent);
         // A file that refers to PWD assumes that Compose runs in its directory.
         known.put(HERE, sources.start().toString());
         return known;

@@ -57,6 +57,11 @@ public final class EnvFile {
         return new EnvFile(WrittenText.of(file, name), name, outside, earlier).values();
     }
 
+    /** Like {@link #read}, for a text that refers to no other variables. */
+    public static Map<String, String> parse(String text, String name) {
+        return new EnvFile(text, name, variable -> null, Map.of()).values();
+    }
+
     /** Like {@link #read}, but takes values literally, including quotes and dollar signs. */
     public static Map<String, String> readRaw(Path file, String name, Function<String, @Nullable String> outside) {
         Map<String, String> values = new LinkedHashMap<>();
