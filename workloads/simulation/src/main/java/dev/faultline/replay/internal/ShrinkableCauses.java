@@ -13,7 +13,7 @@ public final class ShrinkableCauses {
     private static final List<String> STALLS =
             List.of("not-recovered", "outage-after-faults", "member-not-serving", "no-final-read", "may-be-stale");
 
-    /** The run tested too little, as would any smaller run, or the machine is to blame. */
+    /** The run tested too little, as would any smaller run, or the machine or the fence is to blame. */
     private static final Set<String> OF_THE_TEST = Set.of(
             "nothing-tested",
             "no-evidence",
@@ -26,6 +26,7 @@ public final class ShrinkableCauses {
             "overload-undecided",
             "checker-limit",
             "interrupted",
+            "outside-blocked",
             "cpu-starved");
 
     private static final Set<String> OUTAGES = Set.of(

@@ -1,5 +1,6 @@
 # Runs a command as an init process would, also where process 1 is the system under test. That system would otherwise adopt the
 # orphans of the tools: a clock fault would move them with it, and PostgreSQL takes the death of any child for a crash.
+use strict;
 my %prctl = (x86_64 => 157, aarch64 => 167);
 my $PR_SET_CHILD_SUBREAPER = 36;
 chomp(my $machine = `uname -m`);
