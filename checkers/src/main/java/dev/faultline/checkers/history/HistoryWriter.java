@@ -25,6 +25,11 @@ public final class HistoryWriter implements Closeable {
         this.out = out;
     }
 
+    /** Returns a writer that passes each event to the stream in one write, and closes the stream when it is closed. */
+    public static HistoryWriter to(OutputStream out) {
+        return new HistoryWriter(out);
+    }
+
     /** Creates a file and returns a writer for it. The file must not exist. */
     public static HistoryWriter create(Path file) throws IOException {
         return new HistoryWriter(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));

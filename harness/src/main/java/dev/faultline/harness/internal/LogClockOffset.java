@@ -1,5 +1,6 @@
 package dev.faultline.harness.internal;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ public final class LogClockOffset {
                 .filter(any -> !ahead.isZero())
                 .ifPresent(file -> UncheckedIo.run("cannot write " + file, () -> {
                     Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                    Files.writeString(file, ahead.toNanos() / 1_000 + "\n");
+                    SafeFiles.write(file, ahead.toNanos() / 1_000 + "\n");
                 }));
     }
 

@@ -3,6 +3,8 @@ package dev.faultline.harness.internal;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,12 @@ public final class ResultsDirectory {
     /** Creates the directory, and makes git ignore it. One that exists is the user's, and stays as it is. */
     public static void create(Path results) throws IOException {
         if (!Files.isDirectory(results)) { // createDirectories rejects a symbolic link to a directory
-            Files.writeString(Files.createDirectories(results).resolve(".gitignore"), "*\n");
+            try {
+                SafeFiles.write(Files.createDirectories(results).resolve(".gitignore"), "*\n");
+            } catch (WriteFailedException e) {
+                results.toFile().delete(); // The next run would take it for the user's, and git would not ignore it.
+                throw e;
+            }
         }
     }
 
@@ -37,8 +44,7 @@ public final class ResultsDirectory {
         } catch (IOException | UnsupportedOperationException noLinks) {
             LOG.debug("{} cannot be a link: {}", link, noLinks.toString());
             Files.deleteIfExists(fresh);
-            Files.writeString(fresh, target + "\n");
-            Files.move(fresh, textFor(link), REPLACE_EXISTING, ATOMIC_MOVE);
+            SafeFiles.write(textFor(link), target + "\n");
         }
     }
 

@@ -1,10 +1,14 @@
 package dev.faultline.harness.internal;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.BufferedOutputStream;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -60,7 +64,7 @@ public final class TimestampedLogWriter extends BufferedOutputStream {
     private void addTime(Path file, @Nullable Instant time) throws IOException {
         if (times == null) {
             Files.createDirectories(Objects.requireNonNull(file.getParent()));
-            times = Files.newBufferedWriter(file);
+            times = new BufferedWriter(new OutputStreamWriter(SafeFiles.openLines(file), StandardCharsets.UTF_8));
         }
         times.write(time == null ? "\n" : (time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000) + "\n");
     }

@@ -1,5 +1,6 @@
 package dev.faultline.harness.report;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.report.index.IndexPaginator;
 import dev.faultline.harness.report.index.RunScanner;
 import dev.faultline.harness.store.internal.TestHistory;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Arrays;
@@ -82,9 +82,7 @@ public final class Index {
                 && Arrays.equals(Files.readAllBytes(file), content)) {
             return;
         }
-        Path unfinished = file.resolveSibling("." + file.getFileName() + ".part");
-        Files.write(unfinished, content);
-        Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        SafeFiles.write(file, content);
     }
 
     /** Removes monthly pages that no longer have runs. */

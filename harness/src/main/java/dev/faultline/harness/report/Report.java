@@ -1,5 +1,8 @@
 package dev.faultline.harness.report;
 
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.StagedFile;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.report.page.DiagnosisBuilder;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.ReportInput;
@@ -9,9 +12,9 @@ import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.Diagnosis;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * Generates {@code report.html}, a self-contained page with a run's verdict and evidence. It needs only the run's
@@ -28,17 +31,23 @@ public final class Report {
      * cannot be rendered. Neither affects the verdict.
      *
      * @return the file
-     * @throws IOException if the file cannot be written
+     * @throws WriteFailedException if one of the two files cannot be written; both then stay as they were
      */
     public static Path write(RunFolder folder) throws IOException {
-        Path report = folder.report();
-        Path unfinished = report.resolveSibling(report.getFileName() + ".part");
-        Files.deleteIfExists(Diagnosis.file(folder)); // It may be that of an earlier verdict.
-        ReportInput run = RunReader.read(folder);
-        ViolationView why = ViolationView.of(run);
-        Files.writeString(unfinished, Page.render(run, why));
-        Files.move(unfinished, report, StandardCopyOption.REPLACE_EXISTING);
-        Json.write(Diagnosis.file(folder), new DiagnosisBuilder(run, why).build());
-        return report;
+        try {
+            ReportInput run = RunReader.read(folder);
+            ViolationView why = ViolationView.of(run);
+            try (StagedFile page =
+                    SafeFiles.stage(folder.report(), Page.render(run, why).getBytes(StandardCharsets.UTF_8))) {
+                Json.write(Diagnosis.file(folder), new DiagnosisBuilder(run, why).build());
+                return page.commit();
+            }
+        } catch (WriteFailedException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // No new diagnosis will follow, and the old one may be that of an earlier verdict.
+            Files.deleteIfExists(Diagnosis.file(folder));
+            throw e;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.harness.run;
 
 import dev.faultline.harness.client.Workload;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.run.internal.verdict.StoredRun;
@@ -58,10 +59,12 @@ public final class Judge {
         return VerdictWriter.write(new StoredRun(system, workload, options, folder, windowBytes), clock, began);
     }
 
-    /** A failure to render the report changes no verdict. */
+    /** A failure to render the report changes no verdict. After a failure to write it, the old one may contradict the verdict. */
     private static void render(RunFolder folder) {
         try {
             Report.write(folder);
+        } catch (WriteFailedException e) {
+            throw e;
         } catch (IOException | RuntimeException e) {
             LOG.error("the report could not be rendered", e);
         }

@@ -9,12 +9,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.faultline.harness.internal.DamagedFileException;
 import dev.faultline.harness.internal.JsonMappers;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
@@ -34,13 +34,8 @@ public final class Json {
      * starts with its {@link Format} version.
      */
     public static void write(Path file, Object value) {
-        Path half = file.resolveSibling(file.getFileName() + ".part");
-        UncheckedIo.run("cannot write " + file, () -> {
-            Object whole =
-                    value instanceof Record ? Formats.written(MAPPER.valueToTree(value), value.getClass()) : value;
-            MAPPER.writeValue(half.toFile(), whole);
-            Files.move(half, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        });
+        Object whole = value instanceof Record ? Formats.written(MAPPER.valueToTree(value), value.getClass()) : value;
+        SafeFiles.write(file, UncheckedIo.get("cannot write " + file, () -> MAPPER.writeValueAsBytes(whole)));
     }
 
     /**

@@ -3,10 +3,13 @@ package dev.faultline.harness.store;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.faultline.harness.internal.JsonMappers;
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,11 +28,7 @@ public final class JsonLines implements AutoCloseable {
     /** Creates or truncates the file. */
     public JsonLines(Path file) {
         this.file = file;
-        try {
-            this.out = Files.newBufferedWriter(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
-        }
+        this.out = new BufferedWriter(new OutputStreamWriter(SafeFiles.openLines(file), StandardCharsets.UTF_8));
     }
 
     /** Appends the lines and flushes them, so that they survive if the harness is killed. */

@@ -2,6 +2,7 @@ package dev.faultline.harness.store;
 
 import dev.faultline.harness.internal.FileTrees;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -73,7 +74,7 @@ public final class TemporaryFolder implements AutoCloseable {
             Stream.of(folder, folder.resolve(LOCK), file)
                     .forEach(path -> path.toFile().deleteOnExit());
             folder.toFile().setExecutable(true, false);
-            Files.writeString(file, text).toFile().setReadable(true, false);
+            SafeFiles.write(file, text).toFile().setReadable(true, false);
             return file;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create a temporary file: " + e.getMessage(), e);

@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.internal.TimestampedLogWriter;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.TemporaryFolder;
 import java.io.ByteArrayOutputStream;
@@ -62,7 +63,7 @@ public final class NodeLogs {
                 log.copyTo(out);
             }
             if (Files.size(file) == 0) {
-                Files.writeString(file, TimestampedLogWriter.NO_OUTPUT + "\n");
+                SafeFiles.write(file, TimestampedLogWriter.NO_OUTPUT + "\n");
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
@@ -87,8 +88,8 @@ public final class NodeLogs {
         }
     }
 
-    private static OutputStream masking(Path file) throws IOException {
-        return new TimestampedLogWriter(file, Secrets.mask(Files.newOutputStream(file)));
+    private static OutputStream masking(Path file) {
+        return new TimestampedLogWriter(file, Secrets.mask(SafeFiles.openLines(file)));
     }
 
     /** The last lines of the system's first log; none where there is no such log. */

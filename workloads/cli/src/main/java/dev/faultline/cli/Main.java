@@ -5,6 +5,8 @@ import dev.faultline.cli.internal.check.FastArgumentParser;
 import dev.faultline.cli.internal.console.ErrorReport;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.FileLoggingSetup;
+import dev.faultline.cli.internal.console.ProcessExit;
+import dev.faultline.cli.internal.console.StandardOutput;
 import dev.faultline.cli.internal.console.UsageErrors;
 import dev.faultline.cli.internal.setup.RecordCommand;
 import dev.faultline.harness.internal.Verbosity;
@@ -36,10 +38,11 @@ public final class Main implements Runnable {
     private Main() {}
 
     public static void main(String[] arguments) {
+        StandardOutput.install();
         if (!isCheck(arguments)) {
             FileLoggingSetup.quiet();
         }
-        System.exit(execute(arguments));
+        ProcessExit.exit(execute(arguments));
     }
 
     /**

@@ -3,10 +3,9 @@ package dev.faultline.cli;
 import dev.faultline.checkers.generate.GeneratedHistory;
 import dev.faultline.cli.internal.check.GenerateCommand;
 import dev.faultline.cli.internal.console.FileLoggingSetup;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.store.TemporaryFolder;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,15 +37,13 @@ final class StartupTraining {
             check(searched.withViolation(), file);
             check(searched.keys(3), file);
             check(GeneratedHistory.of("list-append", 8000), file, "--consistency", "strict-serializable", "--json");
-            Files.writeString(file, CALL_RECORDS);
+            SafeFiles.write(file, CALL_RECORDS);
             Main.execute("check", file.toString(), "--time-limit", "10s");
         }
     }
 
     private static void check(GeneratedHistory history, Path file, String... options) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file)) {
-            GenerateCommand.write(history, out);
-        }
+        SafeFiles.write(file, out -> GenerateCommand.write(history, out));
         Main.execute(Stream.concat(Stream.of("check", file.toString()), Stream.of(options))
                 .toArray(String[]::new));
     }

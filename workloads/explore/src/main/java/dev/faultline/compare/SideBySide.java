@@ -1,6 +1,6 @@
 package dev.faultline.compare;
 
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.CommandPrinter;
@@ -83,7 +83,7 @@ public final class SideBySide {
     }
 
     private void draw() {
-        TextFiles.write(
+        SafeFiles.write(
                 page, new ComparisonPage(List.copyOf(systems.values()), command, page.resolveSibling("")).draw());
     }
 

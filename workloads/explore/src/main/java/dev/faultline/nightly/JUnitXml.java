@@ -3,7 +3,7 @@ package dev.faultline.nightly;
 import dev.faultline.ci.internal.JUnitReport;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.ci.internal.TestCase.Status;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.nightly.Night.Ran;
 import dev.faultline.nightly.Night.Tested;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ public final class JUnitXml {
         } else if (night.tests().stream().allMatch(test -> test.runs().isEmpty())) {
             cases.add(TestCase.of("faultline nightly", Status.ERROR, "No test ran."));
         }
-        TextFiles.write(file, JUnitReport.of("faultline nightly", night.began(), cases));
+        SafeFiles.write(file, JUnitReport.of("faultline nightly", night.began(), cases));
     }
 
     private static Stream<TestCase> cases(Tested test) {

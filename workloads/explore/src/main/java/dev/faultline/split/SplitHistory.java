@@ -1,11 +1,11 @@
 package dev.faultline.split;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.machines.Machines;
 import dev.faultline.machines.Packed;
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,11 +142,11 @@ public final class SplitHistory {
     public static void write(List<byte[]> chunks, Path file) throws IOException {
         List<byte[]> inOrder = new ArrayList<>(chunks);
         inOrder.sort(Comparator.comparingLong(lines -> ByteBuffer.wrap(lines).getLong()));
-        try (OutputStream out = Files.newOutputStream(file)) {
+        SafeFiles.write(file, out -> {
             for (byte[] lines : inOrder) {
                 out.write(lines, Long.BYTES, lines.length - Long.BYTES);
             }
-        }
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.faultline.sweep;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.NamedTest;
 import dev.faultline.harness.run.internal.settings.Setting;
@@ -13,7 +14,6 @@ import dev.faultline.machines.Packed;
 import dev.faultline.sim.SimulationProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +89,7 @@ public abstract class ParcelWorker implements Function<byte[], byte[]> {
         if (settings.has(Setting.SCHEDULE)) {
             byte[] schedule = batch.files().get(settings.get(Setting.SCHEDULE).toString());
             Path file = files.path().toAbsolutePath().resolve("schedule.json");
-            settings = settings.with(Setting.SCHEDULE, Files.write(file, Objects.requireNonNull(schedule)));
+            settings = settings.with(Setting.SCHEDULE, SafeFiles.write(file, Objects.requireNonNull(schedule)));
         }
         return new NamedTest(spec.system(), spec.workload(), spec.classPath(), settings);
     }

@@ -1,5 +1,6 @@
 package dev.faultline.sweep;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class ZippedDirectory {
                     throw new IOException(entry.getName() + " lies outside");
                 }
                 Files.createDirectories(file.getParent());
-                Files.copy(in, file);
+                SafeFiles.write(file, in::transferTo);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot unpack into " + folder + ": " + e.getMessage(), e);

@@ -4,6 +4,7 @@ import dev.faultline.harness.client.DefiniteFailure;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.ShellException;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.time.Reply;
@@ -217,7 +218,7 @@ final class SimulatedHost implements ReferenceHost, ProgramHost.Simulated, Shell
             if (folder != null) {
                 Files.createDirectories(folder);
             }
-            Files.writeString(to, cluster.logs().of(number));
+            SafeFiles.write(to, cluster.logs().of(number));
         } catch (IOException e) {
             throw new ShellException("the log of n" + number + " cannot be written: " + e.getMessage(), e);
         }

@@ -1,8 +1,10 @@
 package dev.faultline.spark;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.spark.driver.Driver;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +50,11 @@ record FaultlineJars(Path module, List<Path> others) {
         if (!Files.isDirectory(place)) {
             return place;
         }
-        Path jar = packed.resolve(name + ".jar");
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
+        return SafeFiles.write(packed.resolve(name + ".jar"), out -> pack(place, out));
+    }
+
+    private static void pack(Path place, OutputStream jar) throws IOException {
+        try (JarOutputStream out = new JarOutputStream(jar);
                 Stream<Path> all = Files.walk(place)) {
             out.setLevel(1);
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
@@ -58,6 +63,5 @@ record FaultlineJars(Path module, List<Path> others) {
                 out.closeEntry();
             }
         }
-        return jar;
     }
 }

@@ -3,6 +3,8 @@ package dev.faultline.harness.cluster.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.harness.cluster.Shell;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,7 +66,14 @@ public record ShortProcess(Shell.Result result, long nanos) {
     private static Path temporaryFile(String suffix, String content) {
         Path folder = Path.of(System.getProperty("java.io.tmpdir"));
         try {
-            return Files.writeString(Files.createTempFile(folder, "faultline-process", suffix), content);
+            Path file = Files.createTempFile(folder, "faultline-process", suffix);
+            try {
+                SafeFiles.append(file, content);
+                return file;
+            } catch (WriteFailedException e) {
+                Files.delete(file);
+                throw e;
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "java.io.tmpdir: must be a writable directory with free space, not " + folder, e);

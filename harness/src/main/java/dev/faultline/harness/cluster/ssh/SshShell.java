@@ -13,6 +13,7 @@ import dev.faultline.harness.internal.LineSplitter;
 import dev.faultline.harness.internal.ShellFailure;
 import dev.faultline.harness.internal.ShellQuoting;
 import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -291,8 +292,8 @@ public final class SshShell implements Shell, AutoCloseable {
             if (folder != null) {
                 Files.createDirectories(folder);
             }
-            try (var file = Files.newOutputStream(to)) {
-                channel.get(path, file);
+            try (InputStream remote = channel.get(path)) {
+                SafeFiles.write(to, remote::transferTo);
             }
         });
     }

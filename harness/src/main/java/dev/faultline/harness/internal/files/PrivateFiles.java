@@ -1,6 +1,7 @@
 package dev.faultline.harness.internal.files;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.AclEntry;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Files that only their owner can read: by their mode, or on Windows by their access control list. */
 public final class PrivateFiles {
@@ -37,6 +39,9 @@ public final class PrivateFiles {
             return;
         }
         AclFileAttributeView access = accessList(file);
+        if (access == null) {
+            throw new FileSystemException(file.toString(), null, "This file system cannot keep a file private");
+        }
         access.setAcl(List.of(AclEntry.newBuilder()
                 .setType(AclEntryType.ALLOW)
                 .setPrincipal(access.getOwner())
@@ -46,14 +51,18 @@ public final class PrivateFiles {
 
     /** Makes a file on Windows as private or as public as another one. */
     static void copyAccessList(Path from, Path to) throws IOException {
-        accessList(to).setAcl(accessList(from).getAcl());
+        AclFileAttributeView source = accessList(from);
+        AclFileAttributeView copy = accessList(to);
+        if (source != null && copy != null) {
+            copy.setAcl(source.getAcl());
+        }
     }
 
-    private static AclFileAttributeView accessList(Path file) {
+    private static @Nullable AclFileAttributeView accessList(Path file) {
         return Files.getFileAttributeView(file, AclFileAttributeView.class);
     }
 
-    private static boolean hasModes(Path file) {
+    static boolean hasModes(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -61,7 +61,9 @@ public final class StagedFile implements AutoCloseable {
         while (true) {
             Path sibling = target.path().resolveSibling(PREFIX + NUMBERS.incrementAndGet() + ".part");
             try {
-                return isPrivate || target.exists() ? PrivateFiles.create(sibling) : Files.createFile(sibling);
+                // The file that it replaces may be private, and a reader who opened it now could read it for good.
+                boolean hidden = isPrivate || (target.exists() && PrivateFiles.hasModes(sibling));
+                return hidden ? PrivateFiles.create(sibling) : Files.createFile(sibling);
             } catch (FileAlreadyExistsException taken) {
                 // A process in another container can have the same ID. The next number may be free.
             }
@@ -112,7 +114,7 @@ public final class StagedFile implements AutoCloseable {
     /** Returns false if the file cannot be replaced, as a mount point cannot. */
     private boolean rename() throws IOException {
         try {
-            Files.move(temporary, target.path(), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, target.path(), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
             renamed = true;
         } catch (IOException e) {
             if (!target.exists()) {

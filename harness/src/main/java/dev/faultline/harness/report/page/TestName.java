@@ -1,14 +1,13 @@
 package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.Shown;
 import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.RunLabel;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.regex.Matcher;
 
@@ -44,8 +43,7 @@ public final class TestName {
             String page = Files.readString(folder.report())
                     .replaceFirst("(<title>\\w+) · [^<]* · seed ", "$1 · " + name.get() + " · seed ")
                     .replaceFirst("<h1 id=\"test\">[^<]*", "<h1 id=\"test\">" + name.get());
-            Path unfinished = Files.writeString(folder.path().resolve("report.html.part"), page);
-            Files.move(unfinished, folder.report(), StandardCopyOption.REPLACE_EXISTING);
+            SafeFiles.write(folder.report(), page);
         });
     }
 }

@@ -21,6 +21,7 @@ import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.AlertFigures;
 import dev.faultline.harness.store.internal.CheckResultRecord;
+import dev.faultline.harness.store.internal.Diagnosis;
 import dev.faultline.harness.store.internal.FaultsLeftOut;
 import dev.faultline.harness.store.internal.LoadWaitsRecord;
 import dev.faultline.harness.store.internal.NodeServiceNames;
@@ -34,6 +35,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -227,10 +229,12 @@ public final class RunReader {
         List<ReportInput.StoredFile> found = new ArrayList<>();
         // The dot makes the walk enter a link such as "latest".
         Path root = folder.path().resolve(".");
-        // The label is written after the report, which must not change when it is built again.
-        Path label = root.resolve(RunLabel.file(folder).getFileName());
+        // These are written after the report, which must not change when it is built again.
+        Set<Path> later = Set.of(
+                root.resolve(RunLabel.file(folder).getFileName()),
+                root.resolve(Diagnosis.file(folder).getFileName()));
         try (Stream<Path> files = Files.walk(root, 4)) {
-            for (Path file : files.filter(path -> Files.isRegularFile(path) && !path.equals(label))
+            for (Path file : files.filter(path -> Files.isRegularFile(path) && !later.contains(path))
                     .sorted()
                     .toList()) {
                 found.add(new ReportInput.StoredFile(SlashPaths.of(root.relativize(file)), Files.size(file)));

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.InPlaceWrites;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ final class IncrementalJsonFile<T> {
             ofSpare = null; // If the write fails halfway, the spare's content is unknown.
             swap(completeSpare(had, entries, changing));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+            throw WriteFailedException.of(file, e);
         }
     }
 
@@ -87,11 +88,7 @@ final class IncrementalJsonFile<T> {
         List<Integer> starts = starts(text);
         int from = had == null ? 0 : starts.get(0);
         long position = had == null ? 0 : had.position();
-        try (RandomAccessFile out = new RandomAccessFile(spare.toFile(), "rw")) {
-            out.seek(position);
-            out.write(text, from, text.length - from);
-            out.setLength(out.getFilePointer());
-        }
+        InPlaceWrites.replaceEnd(spare, position, Arrays.copyOfRange(text, from, text.length));
         return new MutableTail(changing, position + starts.get(changing - first) - from);
     }
 

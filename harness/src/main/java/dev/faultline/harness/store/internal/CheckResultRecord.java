@@ -2,14 +2,12 @@ package dev.faultline.harness.store.internal;
 
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.internal.JsonMappers;
+import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.JsonLines;
 import dev.faultline.harness.store.RunFolder;
-import java.io.FileWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,13 +112,12 @@ public record CheckResultRecord(
 
     /** Stores more results. Any thread may call it. */
     public static synchronized void append(RunFolder folder, List<CheckResultRecord> records) {
-        try (Writer out = new FileWriter(in(folder).toFile(), StandardCharsets.UTF_8, true)) {
-            for (CheckResultRecord record : records) {
-                out.write(JsonMappers.JSON.writeValueAsString(record) + "\n");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + in(folder) + ": " + e.getMessage(), e);
+        StringBuilder lines = new StringBuilder();
+        for (CheckResultRecord record : records) {
+            lines.append(UncheckedIo.get(() -> JsonMappers.JSON.writeValueAsString(record)))
+                    .append('\n');
         }
+        SafeFiles.append(in(folder), lines.toString());
     }
 
     /** The results that say something about the system, which those of controls do not. */

@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.checkers.history.Operation;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -74,10 +75,9 @@ public final class ReplyLog {
             if (directory != null && !pending.isEmpty()) {
                 String name = String.valueOf(clientLog.getFileName()).replaceFirst("\\.log$", "") + SUFFIX;
                 Path file = Files.createDirectories(directory).resolve(name);
-                Files.write(
-                        file, pending.toString().getBytes(UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                SafeFiles.append(file, pending.toString());
             }
-        } catch (IOException e) {
+        } catch (IOException | WriteFailedException e) {
             LOG.warn("the replies cannot be stored in {}", directory, e);
         }
         pending.setLength(0);

@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.faultline.harness.internal.JsonMappers;
 import dev.faultline.harness.internal.TextFiles;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Collection;
@@ -129,27 +129,42 @@ public final class TestHistory {
         try (FileChannel lock = FileChannel.open(
                 results.resolve(".history.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock(); // Closing the channel releases it.
+            ByteArrayOutputStream lines = new ByteArrayOutputStream();
             if (!withdrawn.isEmpty()) {
-                rewrite(results, withdrawn, BYTES_MAX);
+                lines.write(newest(results, withdrawn, BYTES_MAX));
+            } else if (lacksLastLineBreak(file)) {
+                lines.write('\n');
             }
-            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
-                out.seek(Math.max(0, out.length() - 1));
-                if (out.length() > 0 && out.read() != '\n') {
-                    out.write('\n');
-                }
-                for (TestHistoryEntry result : added) {
-                    out.write(line(result));
-                }
+            for (TestHistoryEntry result : added) {
+                lines.write(line(result));
+            }
+            if (withdrawn.isEmpty()) {
+                SafeFiles.append(file, lines.toByteArray());
+            } else {
+                SafeFiles.write(file, lines.toByteArray());
             }
             if (Files.size(file) > BYTES_MAX) {
-                rewrite(results, List.of(), BYTES_MAX / 2);
+                SafeFiles.write(file, newest(results, List.of(), BYTES_MAX / 2));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);
+            throw WriteFailedException.of(file, e);
         }
     }
 
-    private static void rewrite(Path results, Collection<TestHistoryEntry> withdrawn, int bytesMax) throws IOException {
+    private static boolean lacksLastLineBreak(Path file) throws IOException {
+        long length = file.toFile().length();
+        if (length == 0) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(length - 1);
+            return in.read() != '\n';
+        }
+    }
+
+    /** The lines of the newest results that fit. */
+    private static byte[] newest(Path results, Collection<TestHistoryEntry> withdrawn, int bytesMax)
+            throws IOException {
         List<TestHistoryEntry> newestFirst = read(results).tracks().stream()
                 .flatMap(track -> track.sessions().stream())
                 .sorted(Comparator.comparing(SingleTestHistory.Session::began).reversed())
@@ -164,8 +179,7 @@ public final class TestHistory {
             }
             kept.write(line);
         }
-        Path part = Files.write(results.resolve(".history.part"), kept.toByteArray());
-        Files.move(part, file(results), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        return kept.toByteArray();
     }
 
     private static byte[] line(TestHistoryEntry result) throws IOException {

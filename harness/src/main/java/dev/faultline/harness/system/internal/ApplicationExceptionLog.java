@@ -2,6 +2,7 @@ package dev.faultline.harness.system.internal;
 
 import dev.faultline.harness.internal.TimestampedLogLine;
 import dev.faultline.harness.internal.TimestampedLogWriter;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public final class ApplicationExceptionLog {
             return;
         }
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
-        try (TimestampedLogWriter log = new TimestampedLogWriter(file, Secrets.mask(Files.newOutputStream(file)))) {
+        try (TimestampedLogWriter log = new TimestampedLogWriter(file, Secrets.mask(SafeFiles.openLines(file)))) {
             for (TimestampedLogLine line : lines) {
                 TimestampedLogWriter.writeLine(log, line, StandardCharsets.UTF_8);
             }

@@ -3,6 +3,7 @@ package dev.faultline.harness.system.internal;
 import dev.faultline.harness.internal.LogLineClassifier;
 import dev.faultline.harness.internal.TimestampedLogLine;
 import dev.faultline.harness.internal.TimestampedLogWriter;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.time.Clock;
@@ -68,7 +69,7 @@ public final class ApplicationOutput {
             return;
         }
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
-        try (TimestampedLogWriter log = new TimestampedLogWriter(file, Files.newOutputStream(file))) {
+        try (TimestampedLogWriter log = new TimestampedLogWriter(file, SafeFiles.openLines(file))) {
             for (TimestampedLogLine line : lines) {
                 String masked = Secrets.mask(line.text(), Secret.in(line.text()));
                 String text = masked.substring(0, Math.min(masked.length(), LINE_BYTES_MAX / 2)) + "\n";

@@ -148,6 +148,7 @@ final class LocalMachine implements Machine {
             Files.createDirectories(path.toAbsolutePath().getParent());
             Files.writeString(path, text);
         } catch (IOException e) {
+            path.toFile().delete(); // All these files are in the cache, where half a file would pass for a whole one.
             throw new ProvisioningException("cannot write " + path + ": " + e.getMessage());
         }
     }

@@ -7,7 +7,7 @@ import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.VolumeOptions;
 import dev.faultline.harness.internal.SlashPaths;
-import java.io.BufferedOutputStream;
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -84,9 +84,7 @@ final class BindMountCopier {
         try {
             Path archive = Files.createTempFile("faultline-copy", ".tar");
             try {
-                try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(archive))) {
-                    archive(source, target.substring(1), access, desktopUser, out);
-                }
+                SafeFiles.write(archive, out -> archive(source, target.substring(1), access, desktopUser, out));
                 try (InputStream in = Files.newInputStream(archive)) {
                     client.copyArchiveToContainerCmd(container)
                             .withTarInputStream(in)

@@ -1,10 +1,12 @@
 package dev.faultline.compose.yaml;
 
 import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.function.UnaryOperator;
 
 /**
@@ -30,9 +32,11 @@ public final class WrittenText {
     /** Appends text in the file's encoding. */
     public static void append(Path file, String name, String text) {
         try {
-            Files.write(file, text.getBytes(TextFiles.charset(Files.readAllBytes(file))), StandardOpenOption.APPEND);
+            SafeFiles.append(file, text.getBytes(TextFiles.charset(Files.readAllBytes(file))));
+        } catch (WriteFailedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         } catch (IOException e) {
-            throw new IllegalArgumentException(name + ": cannot be written: " + e.getMessage(), e);
+            throw new IllegalArgumentException(name + ": cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -40,10 +44,12 @@ public final class WrittenText {
     public static void edit(Path file, String name, UnaryOperator<String> change) {
         try {
             byte[] bytes = Files.readAllBytes(file);
-            Files.writeString(
-                    file, change.apply(new String(bytes, TextFiles.charset(bytes))), TextFiles.charset(bytes));
+            Charset charset = TextFiles.charset(bytes);
+            SafeFiles.write(file, change.apply(new String(bytes, charset)).getBytes(charset));
+        } catch (WriteFailedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         } catch (IOException e) {
-            throw new IllegalArgumentException(name + ": cannot be written: " + e.getMessage(), e);
+            throw new IllegalArgumentException(name + ": cannot be read: " + e.getMessage(), e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.capacity.internal;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
 import dev.faultline.harness.report.PlainPage;
@@ -30,7 +31,7 @@ public final class CapacityPage {
                 record.verdict(),
                 "The same figures are in " + name + ".json. This page loads nothing from the network.",
                 new CapacityPage(record)::draw);
-        return Files.writeString(directory.resolve(name + ".html"), page);
+        return SafeFiles.write(directory.resolve(name + ".html"), page);
     }
 
     private void draw(Html html) {

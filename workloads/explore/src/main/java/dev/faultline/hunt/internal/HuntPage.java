@@ -1,7 +1,8 @@
 package dev.faultline.hunt.internal;
 
 import dev.faultline.harness.fault.internal.trap.TrapEffect;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.report.Command;
 import dev.faultline.harness.report.Figures;
 import dev.faultline.harness.report.Html;
@@ -21,6 +22,7 @@ import dev.faultline.hunt.internal.HuntRecord.Shrunk;
 import dev.faultline.hunt.internal.HuntRecord.Tally;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -56,15 +58,14 @@ public record HuntPage(Path folder) {
             Files.createDirectories(parent);
             for (int i = 1; ; i++) {
                 Path folder = parent.resolve(i == 1 ? stamp : stamp + "-" + i);
-                if (folder.toFile().mkdir()) {
-                    return new HuntPage(folder);
-                }
-                if (!Files.exists(folder)) {
-                    throw new IOException("it is not writable");
+                try {
+                    return new HuntPage(Files.createDirectory(folder));
+                } catch (FileAlreadyExistsException taken) {
+                    // Another hunt began in the same second.
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot create a directory in " + parent + ": " + e.getMessage(), e);
+            throw WriteFailedException.of(parent, e);
         }
     }
 
@@ -80,7 +81,7 @@ public record HuntPage(Path folder) {
 
     /** Writes the state of a hunt that goes on, and a file by which the index knows that. */
     public void writeUnfinished(HuntRecord hunt) {
-        TextFiles.write(folder.resolve(UNFINISHED), "");
+        SafeFiles.write(folder.resolve(UNFINISHED), "");
         replace(hunt.unfinished(), null, false);
     }
 
@@ -105,7 +106,7 @@ public record HuntPage(Path folder) {
                 hunt.verdict(),
                 "Faultline " + Version.number(),
                 html -> draw(html, hunt, stall, finished));
-        TextFiles.write(page(), text);
+        SafeFiles.write(page(), text);
     }
 
     private void draw(Html html, HuntRecord hunt, @Nullable Shrunk stall, boolean finished) {

@@ -1,8 +1,9 @@
 package dev.faultline.nightly.internal;
 
+import dev.faultline.ci.internal.JUnitReport;
 import dev.faultline.ci.internal.MutedSymptoms;
 import dev.faultline.ci.internal.TestCase;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.internal.results.TestHistoryRecorder;
 import dev.faultline.harness.run.internal.results.TestHistoryRecorder.Ending;
 import dev.faultline.harness.store.Json;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the files in {@code nightly/} and the test history up to date while a nightly run goes on. */
 public final class NightlyResultFiles {
+    private static final String NOT_BEGUN = "The nightly run ended before its first test.";
+
     private static final String SOURCE = "nightly";
 
     /** Commands that began within this time are jobs or reruns of one night. It leaves room for a daily job that starts late. */
@@ -141,11 +144,21 @@ public final class NightlyResultFiles {
         return remarks;
     }
 
-    /** Removes the reports of an earlier night, so that they cannot stand for a command that fails before its first run. */
-    public static void removeReports(Path results) throws IOException {
-        if (Files.isDirectory(results.resolve("nightly"))) {
-            Files.deleteIfExists(results.resolve("nightly/junit.xml"));
-            Files.deleteIfExists(results.resolve("nightly/summary.md"));
+    /** Replaces the reports of an earlier night, so that they cannot stand for a command that fails before its first run. */
+    public static void withdrawReports(Path results, Instant now) {
+        Path junit = results.resolve("nightly/junit.xml");
+        Path summary = results.resolve("nightly/summary.md");
+        if (Files.exists(junit)) {
+            TestCase error = TestCase.of("faultline nightly", TestCase.Status.ERROR, NOT_BEGUN);
+            SafeFiles.write(
+                    junit,
+                    JUnitReport.of(
+                            "faultline nightly",
+                            now.truncatedTo(ChronoUnit.SECONDS).toString(),
+                            List.of(error)));
+        }
+        if (Files.exists(summary)) {
+            SafeFiles.write(summary, NOT_BEGUN + "\n");
         }
     }
 
@@ -273,7 +286,7 @@ public final class NightlyResultFiles {
         TestHistory history = TestHistory.read(results);
         List<TestCase> stillFailing = stillFailing(night);
         JUnitXml.write(folder.resolve("junit.xml"), night, stillFailing);
-        TextFiles.write(summary(), Summary.of(night, before, history, stillFailing, mutedSymptoms(history)));
+        SafeFiles.write(summary(), Summary.of(night, before, history, stillFailing, mutedSymptoms(history)));
         Json.write(folder.resolve("nightly.json"), night);
         return history;
     }

@@ -3,14 +3,16 @@ package dev.faultline.clients.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.harness.internal.DaemonThreads;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,13 +75,11 @@ final class StderrLog {
             if (size >= BYTES_MAX) {
                 return;
             }
-            try (OutputStream log = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-                log.write(bytes, offset, length);
-                if (size + length >= BYTES_MAX) {
-                    log.write(CUT.getBytes(UTF_8));
-                }
+            SafeFiles.append(file, Arrays.copyOfRange(bytes, offset, offset + length));
+            if (size + length >= BYTES_MAX) {
+                SafeFiles.append(file, CUT);
             }
-        } catch (IOException e) {
+        } catch (IOException | WriteFailedException e) {
             LOG.warn("{} cannot be written", file, e);
         }
     }

@@ -6,7 +6,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.internal.DaemonThreads;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.internal.LoadWaitsRecord.Kind;
 import dev.faultline.harness.store.internal.LoadWaitsRecord.State;
@@ -300,7 +300,7 @@ final class LoopingLoadCommand {
             }
             thread.interrupt();
             thread.join(STOP_TIMEOUT.toMillis());
-            TextFiles.write(log, output.toString());
+            SafeFiles.write(log, output.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,14 +55,13 @@ final class EarlierLogLines {
             return;
         }
         String rest = String.join("", lines.subList(before.lines, lines.size()));
-        Files.writeString(log, rest.isEmpty() ? TimestampedLogWriter.NO_OUTPUT + "\n" : rest, ISO_8859_1);
+        SafeFiles.write(log, (rest.isEmpty() ? TimestampedLogWriter.NO_OUTPUT + "\n" : rest).getBytes(ISO_8859_1));
         Optional<Path> times = TimestampedLogWriter.timesOf(log).filter(Files::exists);
         if (times.isPresent()) {
-            Files.writeString(
+            SafeFiles.write(
                     times.get(),
                     String.join(
-                            "", lines(times.get()).stream().skip(before.lines).toList()),
-                    ISO_8859_1);
+                            "", lines(times.get()).stream().skip(before.lines).toList()));
         }
     }
 

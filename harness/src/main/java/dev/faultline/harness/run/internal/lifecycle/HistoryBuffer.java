@@ -5,6 +5,8 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.HistoryBuilder;
 import dev.faultline.checkers.history.HistoryWriter;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -25,6 +27,8 @@ public final class HistoryBuffer {
 
     /** An event takes about as much memory as this many numbers in a list. */
     private static final int EVENT_WEIGHT = 7;
+
+    private static final int BLOCK_BYTES = 1 << 16;
 
     private final Path file;
     private final List<Event> events = new ArrayList<>();
@@ -77,7 +81,7 @@ public final class HistoryBuffer {
 
     private void spill() {
         try {
-            HistoryWriter out = HistoryWriter.buffered(file);
+            HistoryWriter out = HistoryWriter.to(new BufferedOutputStream(SafeFiles.openLines(file), BLOCK_BYTES));
             writer = out;
             for (Event event : events) {
                 out.append(event);

@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.internal.LogClockOffset;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -31,7 +32,10 @@ final class LogCollection {
 
     private LogCollection() {}
 
-    /** A log that cannot be collected only causes a warning in the harness's log. */
+    /**
+     * A log that a node does not hand over only causes a warning in the harness's log. One that cannot be written ends the run,
+     * because the verdict would miss a crash that it shows.
+     */
     static void collect(SystemUnderTest system, Cluster cluster, RunFolder folder) {
         List<Node> all = Stream.concat(cluster.nodes().stream(), cluster.spares().stream())
                 .distinct()
@@ -48,6 +52,8 @@ final class LogCollection {
                 try {
                     Path file = NodeLogs.collect(system, cluster, node, log, folder.logs(node.name()));
                     LogClockOffset.store(file, ahead);
+                } catch (WriteFailedException e) {
+                    throw e;
                 } catch (RuntimeException e) {
                     LOG.warn("{} of {} could not be collected", log, node, e);
                 }

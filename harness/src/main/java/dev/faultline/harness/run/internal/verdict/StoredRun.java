@@ -213,15 +213,18 @@ public final class StoredRun {
      * @param leftOut receives the parts that the window does not have
      */
     private Optional<OperationsBeforeWindow> cutWindow(long windowBytes, Consumer<History> leftOut) throws IOException {
-        Files.deleteIfExists(folder.window().history());
         ProgressRule rule = progress();
-        return !hasDrillOrObjective()
+        Optional<OperationsBeforeWindow> cut = !hasDrillOrObjective()
                 ? new LongHistoryWindow(workload.checker(options), faults, part -> {
                             leftOut.accept(part);
                             return rule.served(service(part));
                         })
                         .cut(folder, windowBytes)
                 : Optional.empty();
+        if (cut.isEmpty()) {
+            Files.deleteIfExists(folder.window().history()); // It is that of an earlier check.
+        }
+        return cut;
     }
 
     SystemUnderTest system() {

@@ -7,11 +7,10 @@ import dev.faultline.checkers.history.HistoryBuilder;
 import dev.faultline.checkers.history.HistoryWriter;
 import dev.faultline.checkers.history.ProcessId;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -48,11 +47,12 @@ public final class RetriedWrites {
                             .with(UNKNOWN_AT, event.time())
                             .with(FIRST_ERROR, event.error());
         });
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        UncheckedIo.run("the history cannot be written", () -> {
-            HistoryWriter.write(settled, next);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        });
+        UncheckedIo.run(() -> SafeFiles.write(file, out -> {
+            HistoryWriter writer = HistoryWriter.to(out);
+            for (Event event : settled.events()) {
+                writer.append(event);
+            }
+        }));
     }
 
     /** The history as it was before any retry. */

@@ -15,11 +15,10 @@ import dev.faultline.checkers.verdict.Checker;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.cli.internal.check.GenerateCommand;
 import dev.faultline.cli.internal.check.HistoryFileFinder;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,9 +80,7 @@ final class BenchCheckers {
 
     private boolean time(BenchCase one, ColdCheckTimer whole, Path folder) throws IOException, InterruptedException {
         Path file = folder.resolve("history.edn");
-        try (OutputStream out = Files.newOutputStream(file)) {
-            GenerateCommand.write(one.history(), out);
-        }
+        SafeFiles.write(file, out -> GenerateCommand.write(one.history(), out));
         // First, while this JVM has nothing to compile or collect that would compete for the processor.
         Timing ourProcess = whole.time(file, one.checkOptions());
         long began = clock.nanos();

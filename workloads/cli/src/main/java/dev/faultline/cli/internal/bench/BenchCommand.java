@@ -5,6 +5,7 @@ import static dev.faultline.harness.internal.JsonMappers.JSON;
 import dev.faultline.checkers.linear.Budget;
 import dev.faultline.cli.internal.check.FileCheck;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.option.Words;
 import java.io.IOException;
@@ -204,7 +205,7 @@ public final class BenchCommand implements Callable<Integer> {
         List<Map<String, Object>> rows = new ArrayList<>();
         boolean right = benchmark == Benchmark.GROWTH ? growth(limit, rows) : checkers(limit, rows);
         if (json != null) {
-            Files.writeString(json, JSON.writeValueAsString(rows) + "\n");
+            SafeFiles.write(json, JSON.writeValueAsString(rows) + "\n");
         }
         return right ? ExitCode.VALID : ExitCode.INVALID;
     }

@@ -6,6 +6,7 @@ import dev.faultline.cli.internal.check.CheckOutput;
 import dev.faultline.cli.internal.check.CheckedFile;
 import dev.faultline.cli.internal.check.FileCheck;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.time.Clock;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ final class BenchGrowth {
                         operations,
                         one.damage(),
                         event -> text.append(HistoryWriter.line(event)).append('\n'));
-        Files.writeString(file, text);
+        SafeFiles.write(file, text.toString());
     }
 
     /** Times all that {@code check} does, with the hint and the explanation, except the reading, which would hide the growth. */

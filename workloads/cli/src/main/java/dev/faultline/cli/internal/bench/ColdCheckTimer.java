@@ -1,7 +1,7 @@
 package dev.faultline.cli.internal.bench;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ record ColdCheckTimer(Duration limit) {
 
     /** Makes one check that is not timed, because the launcher prepares a class-data archive on its first. */
     static ColdCheckTimer prepared(Duration limit, Path folder) throws IOException, InterruptedException {
-        Path file = Files.writeString(folder.resolve("first.edn"), """
+        Path file = SafeFiles.write(folder.resolve("first.edn"), """
                 {:type :invoke, :process 0, :f :write, :value 1}
                 {:type :ok, :process 0, :f :write, :value 1}
                 """);

@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.bench;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import dev.faultline.harness.time.Shutdown;
@@ -50,7 +51,7 @@ final class NginxProcess implements AutoCloseable {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        Path config = Files.writeString(folder.resolve("nginx.conf"), CONFIG.formatted(port));
+        Path config = SafeFiles.write(folder.resolve("nginx.conf"), CONFIG.formatted(port));
         Path log = folder.resolve("nginx.log");
         Process process = new ProcessBuilder(
                         program.toString(), "-e", "stderr", "-p", folder.toString(), "-c", config.toString())

@@ -5,8 +5,9 @@ import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.Operation;
 import dev.faultline.checkers.history.Pair;
 import dev.faultline.clients.internal.ExecutableLookup;
-import java.io.BufferedWriter;
+import dev.faultline.harness.internal.files.SafeFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,12 +98,11 @@ record PorcupineRunner(Path program, Path folder) {
     }
 
     private static void write(History history, boolean keyed, Path file) throws IOException {
-        try (BufferedWriter out = Files.newBufferedWriter(file)) {
+        SafeFiles.write(file, out -> {
             for (Operation operation : history.judged()) {
-                out.write(line(operation, keyed));
-                out.newLine();
+                out.write((line(operation, keyed) + "\n").getBytes(StandardCharsets.UTF_8));
             }
-        }
+        });
     }
 
     private static String line(Operation operation, boolean keyed) {

@@ -8,6 +8,8 @@ import dev.faultline.checkers.explain.internal.PictureSelector;
 import dev.faultline.checkers.history.Edn;
 import dev.faultline.checkers.history.Keyword;
 import dev.faultline.checkers.verdict.Witness;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,16 +73,18 @@ final class ExplanationFiles {
                 : ExplanationPage.html(explanation, List.of());
         Path written = folder.resolve(name + ".html");
         try {
-            Files.writeString(written, page);
-            Files.writeString(
+            SafeFiles.write(written, page);
+            SafeFiles.write(
                     folder.resolve(name + ".json"),
                     JSON.writeValueAsString(
                             checked.ranks().in(explanation == null ? witness.toData() : explanation.toData())));
             if (checked.finding().details().get("result") instanceof Map<?, ?> result
                     && result.containsKey("anomaly-types")) {
-                Files.writeString(folder.resolve(name + ".results.edn"), Edn.print(withKeywords(result, false)) + "\n");
+                SafeFiles.write(folder.resolve(name + ".results.edn"), Edn.print(withKeywords(result, false)) + "\n");
             }
             return written;
+        } catch (WriteFailedException e) {
+            throw new IllegalArgumentException("--explain: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new IllegalArgumentException("--explain: cannot write to " + folder + ": " + e.getMessage(), e);
         }

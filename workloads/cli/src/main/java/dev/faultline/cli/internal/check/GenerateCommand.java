@@ -4,16 +4,18 @@ import dev.faultline.checkers.generate.GeneratedHistory;
 import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.HistoryWriter;
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.option.Words;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -127,10 +129,10 @@ public final class GenerateCommand implements Callable<Integer> {
             write(history, System.out);
             return ExitCode.VALID;
         }
-        try (OutputStream file = Files.newOutputStream(Path.of(out))) {
-            write(history, file);
-        } catch (IOException e) {
-            throw new IllegalArgumentException("--out: cannot write " + out + ": " + e.getMessage(), e);
+        try {
+            SafeFiles.write(Path.of(out), file -> write(history, file));
+        } catch (WriteFailedException e) {
+            throw new IllegalArgumentException("--out: " + e.getMessage(), e);
         }
         return ExitCode.VALID;
     }
@@ -151,11 +153,7 @@ public final class GenerateCommand implements Callable<Integer> {
     /** Streams the events, so that a long history need not fit into memory. */
     public static void write(GeneratedHistory history, OutputStream out) throws IOException {
         BufferedOutputStream buffered = new BufferedOutputStream(out, 1 << 16);
-        try {
-            history.forEach(event -> line(event, buffered));
-        } catch (UncheckedIOException e) {
-            throw new IOException(e.getCause());
-        }
+        history.forEach(event -> line(event, buffered));
         buffered.flush();
     }
 

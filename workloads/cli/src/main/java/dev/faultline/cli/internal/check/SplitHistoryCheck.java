@@ -11,6 +11,7 @@ import dev.faultline.checkers.txn.Isolation;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.machines.Machines;
@@ -20,7 +21,6 @@ import dev.faultline.split.Indivisible;
 import dev.faultline.split.SplitHistory;
 import dev.faultline.split.Ties;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -148,7 +148,8 @@ record SplitHistoryCheck(Machines machines, CheckCommand command, FileCheck here
                     && (group.violated().isEmpty() || group.violated().contains(tie));
         });
         try (TemporaryFolder folder = TemporaryFolder.create("violated")) {
-            CheckedFile found = here.check(Files.write(folder.path().resolve("history.edn"), excerpt.lines()), file);
+            CheckedFile found =
+                    here.check(SafeFiles.write(folder.path().resolve("history.edn"), excerpt.lines()), file);
             if (found.finding().verdict() instanceof Valid) {
                 throw new IllegalStateException(
                         "a remote worker found a violation that could not be reproduced" + " locally");

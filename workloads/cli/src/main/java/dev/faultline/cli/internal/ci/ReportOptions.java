@@ -6,6 +6,8 @@ import dev.faultline.ci.internal.JUnitReport;
 import dev.faultline.ci.internal.MarkdownReport;
 import dev.faultline.ci.internal.TestCase;
 import dev.faultline.ci.internal.TestCase.Status;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -61,14 +64,14 @@ public final class ReportOptions {
         requireReplaceable("--summary", summary, MarkdownReport.BEGINNING);
         String began = Clock.system().wall().truncatedTo(ChronoUnit.SECONDS).toString();
         TestCase stopped = error(command, "The command was stopped before it finished.");
-        write(command, began, List.of(stopped));
+        writeSoFar(command, began, List.of(stopped));
         List<TestCase> cases = new ArrayList<>();
         int code;
         try {
             code = work.perform(test -> {
                 cases.add(test);
                 if (cases.size() <= REWRITES_MAX) {
-                    write(
+                    writeSoFar(
                             command,
                             began,
                             Stream.concat(cases.stream(), Stream.of(stopped)).toList());
@@ -97,7 +100,7 @@ public final class ReportOptions {
 
     /** If the user forgets the option's value, the next argument takes its place, and that may be an input file. */
     private static void requireReplaceable(String option, @Nullable Path file, String mark) {
-        if (file == null || !Files.isRegularFile(file)) {
+        if (file == null || !Files.isRegularFile(file) || SafeFiles.isStream(file)) {
             return;
         }
         try (InputStream in = Files.newInputStream(file)) {
@@ -111,12 +114,21 @@ public final class ReportOptions {
         }
     }
 
+    /** A stream, such as {@code /dev/stdout}, cannot take back what it got, so it gets only the last version. */
+    private void writeSoFar(String command, String began, List<TestCase> runs) {
+        write(command, began, runs, file -> !SafeFiles.isStream(file));
+    }
+
     private void write(String command, String began, List<TestCase> runs) {
+        write(command, began, runs, file -> true);
+    }
+
+    private void write(String command, String began, List<TestCase> runs, Predicate<Path> wanted) {
         List<TestCase> cases = TestCase.byName(runs);
-        if (junit != null) {
+        if (junit != null && wanted.test(junit)) {
             write("--junit", junit, JUnitReport.of("faultline " + command, began, cases));
         }
-        if (summary != null) {
+        if (summary != null && wanted.test(summary)) {
             write("--summary", summary, MarkdownReport.of(command, cases));
         }
     }
@@ -127,9 +139,12 @@ public final class ReportOptions {
             if (directory != null && !Files.isDirectory(directory)) {
                 Files.createDirectories(directory);
             }
-            Files.write(file, text.getBytes(UTF_8));
+            SafeFiles.write(file, text);
         } catch (IOException e) {
-            throw new IllegalArgumentException(option + ": cannot write " + file + ": " + reason(e), e);
+            throw new IllegalArgumentException(
+                    option + ": " + WriteFailedException.of(file, e).getMessage(), e);
+        } catch (WriteFailedException e) {
+            throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.faultline.cli.internal.console;
 
 import dev.faultline.harness.internal.BugException;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,18 +33,40 @@ public final class ErrorReport {
             AssertionError.class,
             StackOverflowError.class);
 
+    private static volatile boolean printedFailedWrite;
+
     private ErrorReport() {}
 
     /** Prints the report to standard error, and returns the exit code. */
     public static int print(Throwable e) {
+        Optional<WriteFailedException> failedWrite = failedWriteIn(e);
+        printedFailedWrite |= failedWrite.isPresent();
         if (e instanceof IllegalArgumentException) {
             System.err.println(firstLine(String.valueOf(e.getMessage())));
             FileLoggingSetup.keep(e);
             return ExitCode.BAD_ARGUMENTS;
         }
-        bugIn(e).ifPresentOrElse(ErrorReport::printBug, () -> printFailure(e));
+        if (failedWrite.isPresent()) {
+            System.err.println(firstLine(String.valueOf(failedWrite.get().getMessage())));
+        } else {
+            bugIn(e).ifPresentOrElse(ErrorReport::printBug, () -> printFailure(e));
+        }
         FileLoggingSetup.keep(e);
         return ExitCode.CRASHED;
+    }
+
+    /** Reports a write after whose failure the command went on, unless such a failure has been reported already. */
+    static void printOnce(WriteFailedException failure) {
+        if (!printedFailedWrite) {
+            printedFailedWrite = true;
+            System.err.println(firstLine(String.valueOf(failure.getMessage())));
+        }
+    }
+
+    private static Optional<WriteFailedException> failedWriteIn(Throwable e) {
+        return e instanceof WriteFailedException failure
+                ? Optional.of(failure)
+                : Optional.ofNullable(e.getCause()).flatMap(ErrorReport::failedWriteIn);
     }
 
     /** The first line of a message, with its secrets masked. */

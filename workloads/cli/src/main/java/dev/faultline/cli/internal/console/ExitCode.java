@@ -8,6 +8,9 @@ public final class ExitCode {
     public static final int VALID = 0;
     public static final int INVALID = 1;
     public static final int UNKNOWN = 2;
+    /** What a shell reports for a program that SIGPIPE has ended. */
+    public static final int CLOSED_PIPE = 141;
+
     public static final int BAD_ARGUMENTS = 254;
     public static final int CRASHED = 255;
 

@@ -5,7 +5,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.FileAppender;
+import ch.qos.logback.core.OutputStreamAppender;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.secret.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class FileLoggingSetup {
         root.setLevel(Level.OFF);
     }
 
-    /** From now on log lines go to this file. */
+    /** From now on log lines go to this new file. Logging throws nothing if it cannot be written; {@link ProcessExit} reports that. */
     public static void to(Path path) {
         file = path;
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -42,10 +43,10 @@ public final class FileLoggingSetup {
         encoder.setContext(context);
         encoder.setPattern(PATTERN);
         encoder.start();
-        FileAppender<ILoggingEvent> appender = new FileAppender<>();
+        OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
         appender.setContext(context);
-        appender.setFile(path.toString());
         appender.setEncoder(encoder);
+        appender.setOutputStream(SafeFiles.openLines(path));
         appender.start();
         Logger root = root();
         root.detachAndStopAllAppenders();

@@ -5,6 +5,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.StagedFile;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.internal.capture.FailedNodeDataCapture;
@@ -15,12 +17,9 @@ import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.internal.ComposeInputs;
 import dev.faultline.harness.store.internal.FailedStarts;
 import dev.faultline.harness.store.internal.RunZip;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,24 +174,21 @@ public final class PackCommand implements Callable<Integer> {
 
     private void write(Path file, String name, RunFolder folder, PackedProjectFiles test, Map<String, String> texts)
             throws IOException {
-        Path partial = Path.of(file + ".part");
-        try {
-            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(partial))) {
-                RunZip zip = new RunZip(name, out);
-                for (Map.Entry<String, String> text : texts.entrySet()) {
-                    zip.addText(text.getKey(), text.getValue());
-                }
-                for (Path path : packed) {
-                    zip.add(test.nameInZip(path), path);
-                }
-                zip.finishWith(folder.path());
+        SafeFiles.Content content = out -> {
+            RunZip zip = new RunZip(name, out);
+            for (Map.Entry<String, String> text : texts.entrySet()) {
+                zip.addText(text.getKey(), text.getValue());
             }
+            for (Path path : packed) {
+                zip.add(test.nameInZip(path), path);
+            }
+            zip.finishWith(folder.path());
+        };
+        try (StagedFile staged = SafeFiles.stage(file, content)) {
             List<String> included = packed.stream().map(test::nameInZip).toList();
-            PackSecretScanner.warnings(test, partial, entry -> allowSecrets || included.contains(entry))
+            PackSecretScanner.warnings(test, staged.content(), entry -> allowSecrets || included.contains(entry))
                     .forEach(warning -> console.line("  warning    " + warning));
-            Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(partial);
+            staged.commit();
         }
     }
 

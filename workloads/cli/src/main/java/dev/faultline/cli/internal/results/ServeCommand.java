@@ -1,6 +1,7 @@
 package dev.faultline.cli.internal.results;
 
 import dev.faultline.cli.internal.console.ExitCode;
+import dev.faultline.cli.internal.console.ProcessExit;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.serve.ResultsServer;
 import dev.faultline.harness.time.Clock;
@@ -63,7 +64,7 @@ public final class ServeCommand implements Callable<Integer> {
                         "warning: anyone who can reach " + host + " can read all runs: there is no password");
             }
             System.out.println("serving " + kept + " at " + server.address() + " (press Ctrl-C to stop)");
-            Thread hook = new Thread(() -> Runtime.getRuntime().halt(ExitCode.VALID), "ctrl-c");
+            Thread hook = new Thread(() -> ProcessExit.halt(ExitCode.VALID), "ctrl-c");
             Runtime.getRuntime().addShutdownHook(hook); // Ctrl-C is the normal way to stop
             try {
                 new CountDownLatch(1).await();

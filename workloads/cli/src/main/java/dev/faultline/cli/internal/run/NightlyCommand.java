@@ -156,7 +156,7 @@ public final class NightlyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         console = json.console();
         if (!dryRun) {
-            NightlyResultFiles.removeReports(results.folder());
+            NightlyResultFiles.withdrawReports(results.folder(), clock.wall());
         }
         Duration time = Amounts.positive("--budget", budget);
         boolean onlyNew = Words.lookUp("--fail-on", "mode", failOn, Map.of("any", false, "new", true));

@@ -2,6 +2,7 @@ package dev.faultline.cli.internal.run;
 
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.FileLoggingSetup;
+import dev.faultline.cli.internal.console.ProcessExit;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.internal.BugException;
@@ -93,7 +94,7 @@ final class SingleRun {
     private void exit() {
         if (endsTheProcess) {
             TemporaryFolder.removeAll();
-            Runtime.getRuntime().halt(ExitCode.worst(soFar, exitCode));
+            ProcessExit.halt(ExitCode.worst(soFar, exitCode));
         }
     }
 }

@@ -9,7 +9,7 @@ import dev.faultline.cli.internal.run.SimulationShrinker;
 import dev.faultline.detection.DetectionPage;
 import dev.faultline.detection.DetectionRecord;
 import dev.faultline.detection.DetectionTrial;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.report.Index;
 import dev.faultline.harness.run.Console;
@@ -182,7 +182,7 @@ public final class SelfTestCommand implements Callable<Integer> {
     private int detect(Path kept) {
         DetectionRecord record = new DetectionTrial(seed, minutes, clock, console::note).run();
         Json.write(kept.resolve("detection.json"), record);
-        TextFiles.write(kept.resolve("detection.html"), DetectionPage.draw(record));
+        SafeFiles.write(kept.resolve("detection.html"), DetectionPage.draw(record));
         console.line("page: " + kept.resolve("detection.html"));
         return ExitCode.VALID;
     }
@@ -239,7 +239,7 @@ public final class SelfTestCommand implements Callable<Integer> {
             return ExitCode.INVALID;
         }
         Json.write(kept.resolve("trial.json"), record);
-        TextFiles.write(kept.resolve("trial.html"), TrialPage.draw(record));
+        SafeFiles.write(kept.resolve("trial.html"), TrialPage.draw(record));
         TrialTable.lines(record).forEach(console::line);
         Index.refresh(kept, clock.wall());
         console.line("page: " + kept.resolve("trial.html"));

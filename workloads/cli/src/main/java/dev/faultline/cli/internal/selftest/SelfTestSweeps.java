@@ -2,6 +2,7 @@ package dev.faultline.cli.internal.selftest;
 
 import dev.faultline.cli.internal.run.TestOptions;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.settings.NamedTest;
@@ -105,7 +106,7 @@ final class SelfTestSweeps {
         Path file = kept.resolve("trial").resolve(word.substring(1) + ".json");
         UncheckedIo.run("cannot write " + file, () -> {
             Files.createDirectories(kept.resolve("trial"));
-            Files.write(file, TrialLine.schedule(word.substring(1)));
+            SafeFiles.write(file, TrialLine.schedule(word.substring(1)));
         });
         return file;
     }

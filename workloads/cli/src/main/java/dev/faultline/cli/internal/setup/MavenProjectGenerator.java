@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.setup;
 
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.option.Words;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,20 +35,28 @@ final class MavenProjectGenerator {
             }
             written.add(absolute);
         }
-        for (int i = 0; i < FILES.size(); i++) {
-            Path parent = Objects.requireNonNull(written.get(i).toAbsolutePath().getParent());
-            try {
-                Files.createDirectories(parent);
-            } catch (IOException e) {
-                throw new IllegalArgumentException(
-                        "--java: cannot create the directory " + folder + ": " + e.getMessage(), e);
+        try {
+            for (int i = 0; i < FILES.size(); i++) {
+                copy(FILES.get(i), written.get(i), folder);
             }
-            try (InputStream text = Objects.requireNonNull(MavenProjectGenerator.class.getResourceAsStream(
-                    RESOURCES + FILES.get(i).getFileName()))) {
-                Files.copy(text, written.get(i));
-            }
+        } catch (IOException | RuntimeException e) {
+            written.forEach(file -> file.toFile().delete()); // The next attempt would refuse half a project.
+            throw e;
         }
         return written;
+    }
+
+    private static void copy(Path template, Path file, Path folder) throws IOException {
+        try {
+            Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "--java: cannot create the directory " + folder + ": " + e.getMessage(), e);
+        }
+        try (InputStream text = Objects.requireNonNull(
+                MavenProjectGenerator.class.getResourceAsStream(RESOURCES + template.getFileName()))) {
+            SafeFiles.write(file, text.readAllBytes());
+        }
     }
 
     /** Says how to get the libraries and run the written project. A release has put its own version into the pom. */

@@ -181,7 +181,9 @@ class NightlyHistoryTest {
         assertThat(failed).containsOnly(false, true);
 
         Terminal.run("nightly", "--matrix=" + folder.resolve("missing"), "--results=" + folder);
-        assertThat(junit).doesNotExist();
+        assertThat(junit)
+                .content()
+                .contains("tests=\"1\"", "errors=\"1\"", "The nightly run ended before its first test.");
     }
 
     @Test

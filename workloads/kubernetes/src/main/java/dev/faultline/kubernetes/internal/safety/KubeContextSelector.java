@@ -1,6 +1,7 @@
 package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.checkers.internal.SettingException;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.store.TemporaryFolder;
 import dev.faultline.harness.tls.ClientTls;
@@ -13,7 +14,6 @@ import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,18 +78,15 @@ public final class KubeContextSelector {
                 String name = file.startsWith(folder.path()) ? "the user's " + file.getFileName() : e.setting();
                 throw new SettingException("--kubeconfig", name + " " + e.problem());
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write a temporary file: " + e.getMessage(), e);
         }
     }
 
     /** A kubeconfig has the data in Base64, and a credential plug-in returns it as it is. */
-    private static Optional<Path> file(@Nullable String data, @Nullable String file, Path temporary)
-            throws IOException {
+    private static Optional<Path> file(@Nullable String data, @Nullable String file, Path temporary) {
         if (data == null || data.isBlank()) {
             return Optional.ofNullable(file).filter(name -> !name.isBlank()).map(Path::of);
         }
-        return Optional.of(Files.write(
+        return Optional.of(SafeFiles.write(
                 temporary,
                 data.contains("-----BEGIN")
                         ? data.getBytes(StandardCharsets.UTF_8)

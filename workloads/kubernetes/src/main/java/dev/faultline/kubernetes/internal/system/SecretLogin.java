@@ -1,10 +1,8 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.store.TemporaryFolder;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,15 +71,13 @@ record SecretLogin(Setting section) {
             for (Map.Entry<String, String> file : contents.entrySet()) {
                 files.put(
                         file.getKey(),
-                        Files.writeString(folder.path().resolve(file.getKey()), file.getValue())
+                        SafeFiles.write(folder.path().resolve(file.getKey()), file.getValue())
                                 .toString());
             }
             return parser.apply(with(
                     setting -> value(
                             secrets, setting.need(SECRET), setting.need("key").text()),
                     files));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write a temporary file: " + e.getMessage(), e);
         }
     }
 

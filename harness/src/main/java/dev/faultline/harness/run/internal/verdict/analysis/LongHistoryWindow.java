@@ -7,6 +7,7 @@ import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Verdict;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.internal.verdict.analysis.KeyedHistoryLines.Line;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -16,7 +17,6 @@ import dev.faultline.harness.store.VerdictRecord.Counts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -162,11 +162,11 @@ public final class LongHistoryWindow {
     private void write(RunFolder window) throws IOException {
         Files.createDirectories(window.path());
         kept.sort(Comparator.comparingLong(Line::place));
-        try (Writer out = Files.newBufferedWriter(window.history())) {
+        SafeFiles.write(window.history(), out -> {
             for (Line line : kept) {
-                out.append(INDEX.matcher(line.text()).replaceFirst("{")).append('\n');
+                out.write((INDEX.matcher(line.text()).replaceFirst("{") + "\n").getBytes(StandardCharsets.UTF_8));
             }
-        }
+        });
         List<Window> shown = faults.faults().stream()
                 .filter(fault -> fault.healEnd() == null
                         || fault.healEnd() > from
