@@ -192,6 +192,25 @@ class PackCommandTest {
                         "  warning    old.log contains a secret");
     }
 
+    @Test
+    void a_private_value_stops_a_pack_but_what_every_report_has_does_not() throws Exception {
+        Files.writeString(project.resolve("compose.yaml"), """
+            services: {db: {image: db, volumes: ["./db.conf:/db.conf:ro"]}}
+            x-faultline: {port: 6379, client: "redis://{host}:{port}"}
+            """);
+        Files.writeString(project.resolve("db.conf"), "icons http://www.w3.org/2000/svg\nrelay Pk5xQ9zK2m\n");
+        ComposeInputs inputs = new ComposeInputs(project.toString(), "", List.of(), List.of(), List.of("compose.yaml"));
+        Files.writeString(
+                project.resolve("results/latest/inputs.json"), inputs.asFile().get("inputs.json"));
+        List<String> pack = new ArrayList<>(Background.faultline());
+        pack.addAll(List.of("pack", "results/latest", "--output=" + zip));
+        Finished.of(project, Map.of(), pack).exitsWith(0);
+
+        Files.writeString(project.resolve("results/latest/old.log"), "relay Pk5xQ9zK2m");
+
+        assertThat(Finished.of(project, Map.of(), pack).exitsWith(254)).contains("old.log contains a secret");
+    }
+
     private void storeSystem(String options) {
         RunFolder run = new RunFolder(project.resolve("results/latest"));
         List<String> words =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.report.stored.CitedRequest;
 import dev.faultline.harness.report.stored.RunReader;
+import dev.faultline.harness.secret.Placeholders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -65,7 +66,8 @@ class ContainerLogsIT {
 
         String formats = Files.readString(ORDERS.resolve("formats.txt"));
         String log = Files.readString(run.folder().logs("n1").resolve("orders.log"));
-        assertThat(log).startsWith(formats + "x".repeat(40_000) + "\nERROR cannot log in with ***\n");
+        assertThat(Placeholders.withoutNames(log))
+                .startsWith(formats + "x".repeat(40_000) + "\nERROR cannot log in with ***\n");
         String logs = section(run, "logs");
         assertThat(Pattern.compile("style=\\w+").matcher(formats).results())
                 .hasSize(12)

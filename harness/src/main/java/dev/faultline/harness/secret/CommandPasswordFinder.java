@@ -20,10 +20,25 @@ final class CommandPasswordFinder {
 
     private static final String SCHEME = "(?i:(?:bearer|basic|token|apikey) +)";
 
+    /** The name of a header or a field, by which {@link Secret} decides whether its value is a password. */
+    private static final String NAME = "([\\w.-]++)";
+
     /** For some programs, {@code -H} names a host and a port. */
-    private static final String HEADER =
-            "(?i:[\\w-]*(?:authorization|auth(?![a-z])|cookie|key|token|secret|password)[\\w-]*)"
-                    + ":(?!\\d{1,5}\\b(?!-)) *+" + SCHEME + "?+" + LITERAL;
+    private static final String AFTER_HEADER = ":(?!\\d{1,5}\\b(?!-)) *+" + SCHEME + "?+" + LITERAL;
+
+    private static final String HEADER_OPTION = "(?<!\\S)(?:-[a-zA-Z]*H|--headers?)[\\s=]*+";
+
+    /** The first group of each pattern is the name, and the others are the alternative spellings of the value. */
+    private static final List<Pattern> HEADERS = Stream.of(
+                    HEADER_OPTION + "\\\\?\"" + NAME + AFTER_HEADER + "(.+?)\\\\?\"",
+                    HEADER_OPTION + "'" + NAME + AFTER_HEADER + "([^'\\n]+)'",
+                    HEADER_OPTION + NAME + AFTER_HEADER + WORD)
+            .map(Pattern::compile)
+            .toList();
+
+    /** A field of JSON, with its name and its value. */
+    private static final Pattern FIELD =
+            Pattern.compile("(?<![\\w.-])" + NAME + "\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.){1,500}+)\"");
 
     /** A value of ADO.NET or ODBC ends at a semicolon, unless it stands in braces or quotes. */
     private static final String UP_TO_SEMICOLON = " *= *+" + LITERAL
@@ -38,14 +53,11 @@ final class CommandPasswordFinder {
                     option("sqlcmd|bcp|mosquitto_[ps]ub", "-P\\s*+" + LITERAL),
                     option("curl", "(?:-b|--cookie)\\s++(?=\\S+=)" + LITERAL),
                     option("curl", "--oauth2-bearer\\s++" + LITERAL),
-                    "(?<!\\S)(?:-[a-zA-Z]*H|--headers?)[\\s=]*+(?:\\\\?\"" + HEADER + "(.+?)\\\\?\"|'" + HEADER
-                            + "([^'\\n]+)'|" + HEADER + WORD + ")",
                     "(?i)authorization[\"']?[:=] *[\"']?" + SCHEME + "([\\w.~+/=-]+)",
                     "(?i)sentinel\\s+auth-pass[ \\t]+\\S+[ \\t]+" + WORD,
                     "(?i)(?:[\"']|\\\\n|(?:set|echo|sentinel) )(?:requirepass|masterauth|sentinel-pass) +" + WORD,
                     "(?i)(?:password|identified(?: with \\w+)? by)\\s+'([^'\\n]+)'",
                     "(?i)(?:password|\\bpwd)(?:\\\\?[\"'])?[ \\t]*[:=][ \\t]*(?:" + QUOTED + ")",
-                    "(?i)(?:secret|token|api[_-]?key|passwd|\"pass)\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.){1,500}+)\"",
                     "(?i)\\b(?:server|host|source|driver|dsn|database|uid|user(?: ?id|name)?) *=[^\\n]{0,300}?; *(?:pwd|password)"
                             + UP_TO_SEMICOLON,
                     "(?i)^(?:pwd|password)(?=[^\\n]{1,500}; *[a-z ]{1,30}=)" + UP_TO_SEMICOLON,
@@ -79,13 +91,23 @@ final class CommandPasswordFinder {
     }
 
     static Stream<Secret.Found> in(String text) {
-        return PATTERNS.stream()
+        Stream<Secret.Found> inHeaders = HEADERS.stream()
                 .flatMap(pattern -> pattern.matcher(text).results())
-                .flatMap(CommandPasswordFinder::password);
+                .filter(header -> Secret.isHeaderName(header.group(1)))
+                .flatMap(header -> password(header, 2));
+        Stream<Secret.Found> inFields = FIELD.matcher(text)
+                .results()
+                .filter(field -> Secret.isFieldName(field.group(1)))
+                .flatMap(field -> password(field, 2));
+        return Stream.concat(
+                Stream.concat(inHeaders, inFields),
+                PATTERNS.stream()
+                        .flatMap(pattern -> pattern.matcher(text).results())
+                        .flatMap(match -> password(match, 1)));
     }
 
-    private static Stream<Secret.Found> password(MatchResult match) {
-        return IntStream.rangeClosed(1, match.groupCount())
+    private static Stream<Secret.Found> password(MatchResult match, int firstGroup) {
+        return IntStream.rangeClosed(firstGroup, match.groupCount())
                 .filter(group -> match.group(group) != null)
                 .mapToObj(group -> new Secret.Found(Secret.of("password", match.group(group)), match.start(group)));
     }

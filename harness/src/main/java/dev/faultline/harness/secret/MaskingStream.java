@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.BitSet;
 
 /** Masks whole lines, so that a secret is found although it arrives in two writes. All other bytes pass unchanged. */
 final class MaskingStream extends OutputStream {
@@ -41,10 +40,11 @@ final class MaskingStream extends OutputStream {
 
     /** A place that is neither within a secret nor between a secret and its name. */
     private int cut() {
-        BitSet secret = Secrets.marks(pending.toString());
         int cut = pending.length() - HELD;
-        for (int next = secret.nextSetBit(cut); next >= 0 && next < cut + NAME_MAX; next = secret.nextSetBit(cut)) {
-            cut = secret.nextClearBit(next);
+        for (SecretSpan span : SecretSpan.joined(Secrets.spans(pending.toString()))) {
+            if (span.end() > cut && span.start() < cut + NAME_MAX) {
+                cut = span.end();
+            }
         }
         return cut;
     }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The value of a setting that must not be stored or printed.
@@ -25,6 +27,7 @@ public record Secret(String name, String value, boolean anywhere) {
                     + "|pw$|salt$|(?<!allow[_-]?|application_|with)credentials?$"
                     + "|(?:cli|sst|neo4j|basic)[_-]?auth$|erlang_cookie|sess(?:ion)?[_.-]?id$"
                     + "|^(?:x-(?:o?auth|session|jwt|[cx]srf|[a-z]*(?:pwd|(?<!by|com)pass))|(?:x-|proxy-)?(?:authorization|cookie))$");
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\d_.-]+|(?<=[a-z])(?=[A-Z])");
     private static final Pattern WHOLE_URL = Pattern.compile("(?:[\\w.-]+=)?[\\w:+.-]+://.*");
 
     /** A port and a path are no password, although a path may contain an at sign. */
@@ -52,6 +55,22 @@ public record Secret(String name, String value, boolean anywhere) {
     /** Whether a setting of this name holds a secret. */
     public static boolean isName(String name) {
         return NAME.matcher(name).find();
+    }
+
+    /** The same for a header, of whose words any may end in such a name, as in {@code My-Auth-Id}. */
+    static boolean isHeaderName(String name) {
+        return isName(name)
+                || Stream.of(BETWEEN_WORDS.split(name))
+                        .flatMap(word -> IntStream.range(0, word.length()).mapToObj(word::substring))
+                        .anyMatch(end -> isName("X-" + end));
+    }
+
+    /** The same for a field of JSON, by its last word. A field such as {@code sort_key} or {@code token_type} holds ordinary data. */
+    static boolean isFieldName(String name) {
+        return Stream.of(BETWEEN_WORDS.split(name.replaceAll("(?i)api[_-]?key", "apikey")))
+                .reduce((earlier, later) -> later)
+                .filter(last -> isName(last.replaceAll("(?i)(?<!api)key", "")))
+                .isPresent();
     }
 
     /**

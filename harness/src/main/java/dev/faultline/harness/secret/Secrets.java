@@ -5,37 +5,60 @@ import dev.faultline.harness.internal.StartException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.BitSet;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.MatchResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secrets that this process knows. Code that reads a system's settings adds them, and the places where free text leaves the process
- * mask them: the console, the logs, the error texts of operations and faults, and the exception that ends a run. The verdict and the report
- * are made from those texts and need no masking of their own. The keys and values of operations never pass through here.
+ * The values that this process must not print or store. Code that reads a system's settings adds them, and the places where text leaves
+ * the process replace them with {@link Placeholders}: the console, the logs, the history, the texts of faults, and the exception that ends
+ * a run. The verdict and the report are made from those texts and need no masking of their own.
+ *
+ * <p>A value is {@linkplain #addPrivate private because of its origin}, unless {@link PlainWords} finds it readable. A {@link Secret} is
+ * known by its name or its place, and is masked even if it is a plain word.
  *
  * <p>There is one set for the process, because the console and the log are shared by all its runs.
  */
 public final class Secrets {
-    /** The text that replaces a secret. */
+    /** The start of every placeholder, and the whole of one that has no name. */
     public static final String MASK = "***";
 
     private static final Set<Secret> KNOWN = ConcurrentHashMap.newKeySet();
     private static final Set<String> FIELDS = ConcurrentHashMap.newKeySet();
-    private static final List<SecretEncoding> SPELLINGS = new CopyOnWriteArrayList<>();
+    private static final Set<String> KNOWN_PRIVATE = ConcurrentHashMap.newKeySet();
+    private static final EncodingIndex SECRETS = new EncodingIndex();
+    private static final EncodingIndex PRIVATE = new EncodingIndex();
 
     private Secrets() {}
 
     /** Masks this secret from now on. */
     public static void add(Secret secret) {
         if (!secret.value().isBlank() && KNOWN.add(secret)) {
-            SPELLINGS.addAll(SecretEncoding.of(secret));
+            Placeholders.of(secret.name(), secret.value());
+            SecretEncoding.of(secret).forEach(SECRETS::add);
+        }
+    }
+
+    /**
+     * Masks the private parts of a setting from now on. The second part is called {@code NAME.2}, and so on.
+     *
+     * @param parts as {@link PlainWords} finds them
+     */
+    public static void addPrivate(String name, Collection<String> parts) {
+        int number = 0;
+        for (String part : parts) {
+            String numbered = ++number == 1 ? name : name + "." + number;
+            if (KNOWN_PRIVATE.add(part)) {
+                Placeholders.of(numbered, part);
+                SecretEncoding.anywhere(numbered, part).forEach(PRIVATE::add);
+            }
         }
     }
 
@@ -50,7 +73,7 @@ public final class Secrets {
     /** Masks each token that follows this name, for a field that has too many values to add them all. */
     public static void addField(String name) {
         if (FIELDS.add(name)) {
-            SPELLINGS.add(SecretEncoding.ofAnyToken(name));
+            SECRETS.add(SecretEncoding.ofAnyToken(name));
         }
     }
 
@@ -70,38 +93,63 @@ public final class Secrets {
 
     /** The text without any known secret, and without those that were found in it. */
     public static String mask(String text, List<Secret.Found> found) {
-        BitSet secret = marks(text);
-        found.forEach(one -> secret.set(one.start(), one.end()));
-        return replace(text, secret);
+        List<SecretSpan> spans = spans(text);
+        found.forEach(one ->
+                spans.add(new SecretSpan(one.start(), one.end(), one.secret().name())));
+        return replace(text, spans);
+    }
+
+    /**
+     * Masks only what is private by its origin, for a text that a checker compares. Those values are known before the first operation, and
+     * none is a word or a number that a workload could write by chance.
+     */
+    public static String maskPrivate(String text) {
+        return replace(text, PRIVATE.find(text));
+    }
+
+    /** Whether {@link #maskPrivate} has anything to mask. */
+    public static boolean hasPrivate() {
+        return !PRIVATE.isEmpty();
     }
 
     /** Keeps the line breaks within a secret, because the times of a log's lines are stored by line number. */
     static String maskEachLine(String text) {
-        BitSet secret = marks(text);
-        for (int at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) {
-            secret.clear(at);
+        List<SecretSpan> spans = new ArrayList<>();
+        for (SecretSpan span : spans(text)) {
+            int start = span.start();
+            for (int at = start; at <= span.end(); at++) {
+                if (at == span.end() || text.charAt(at) == '\n') {
+                    spans.add(new SecretSpan(start, at, span.name()));
+                    start = at + 1;
+                }
+            }
         }
-        return replace(text, secret);
+        return replace(text, spans);
     }
 
-    private static String replace(String text, BitSet secret) {
-        if (secret.isEmpty()) {
+    /** A text may be masked twice, so what lies within a placeholder stays as it is. */
+    private static String replace(String text, List<SecretSpan> spans) {
+        if (spans.isEmpty()) {
             return text;
         }
+        List<MatchResult> placeholders = Placeholders.in(text);
         StringBuilder masked = new StringBuilder();
         int at = 0;
-        for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(at)) {
-            masked.append(text, at, start).append(MASK);
-            at = secret.nextClearBit(start);
+        for (SecretSpan span : SecretSpan.joined(spans)) {
+            String value = text.substring(span.start(), span.end());
+            boolean isMasked = value.equals(MASK)
+                    || placeholders.stream().anyMatch(one -> one.start() <= span.start() && span.end() <= one.end());
+            masked.append(text, at, span.start()).append(isMasked ? value : Placeholders.of(span.name(), value));
+            at = span.end();
         }
         return masked.append(text, at, text.length()).toString();
     }
 
-    /** The indexes of the characters that belong to a known secret. */
-    static BitSet marks(String text) {
-        BitSet secret = new BitSet();
-        SPELLINGS.forEach(spelling -> spelling.mark(text, secret));
-        return secret;
+    /** The places of all known values in a text. They may overlap. */
+    static List<SecretSpan> spans(String text) {
+        List<SecretSpan> spans = PRIVATE.find(text);
+        spans.addAll(SECRETS.find(text));
+        return spans;
     }
 
     /** A stream that masks what it passes on. It holds back the end of an incomplete line until it is closed. */
@@ -111,7 +159,7 @@ public final class Secrets {
 
     /** Whether there is nothing to mask. */
     public static boolean isEmpty() {
-        return SPELLINGS.isEmpty();
+        return SECRETS.isEmpty() && PRIVATE.isEmpty();
     }
 
     /** The exception itself if its stack trace shows no secret; otherwise a copy with masked messages. */

@@ -15,8 +15,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,6 +30,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The set of secrets belongs to the process, so the values here occur in no other test. */
 class SecretsTest {
     private static final String PASSWORD = "q7+Zx&k^/ é\"9";
+
+    private static String bare(String masked) {
+        return Placeholders.withoutNames(masked);
+    }
 
     @BeforeAll
     static void add() {
@@ -66,7 +70,7 @@ class SecretsTest {
                 "cTcrWngma14vIMOpIjk"
             })
     void aSecretIsMaskedInEachEncoding(String spelled) {
-        assertThat(Secrets.mask("login " + spelled + " failed")).isEqualTo("login *** failed");
+        assertThat(bare(Secrets.mask("login " + spelled + " failed"))).isEqualTo("login *** failed");
     }
 
     @ParameterizedTest
@@ -74,7 +78,7 @@ class SecretsTest {
     void aSecretIsMaskedInTheBase64OfALongerText(String user) {
         String header = Base64.getEncoder().encodeToString((user + PASSWORD).getBytes(UTF_8));
 
-        assertThat(Secrets.mask(header)).matches(".{0,8}\\*\\*\\*.{0,4}");
+        assertThat(bare(Secrets.mask(header))).matches(".{0,8}\\*\\*\\*.{0,4}");
     }
 
     @ParameterizedTest
@@ -90,7 +94,7 @@ class SecretsTest {
         Secrets.addSetting("PIN_KEY", "42");
         Secrets.addSetting("BROKER", "amqp://ann:z9@mq");
 
-        assertThat(Secrets.mask(text)).isEqualTo(masked);
+        assertThat(bare(Secrets.mask(text))).isEqualTo(masked);
     }
 
     @ParameterizedTest
@@ -109,6 +113,8 @@ class SecretsTest {
                 "curl -sH 'X-Api-Key: a 1' -H apikey:b2 url|curl -sH 'X-Api-Key: ***' -H apikey:*** url",
                 "wget --header='Cookie: a=1; b=2' url|wget --header='Cookie: ***' url",
                 "http url 'Authorization:Bearer a.b'|http url 'Authorization:Bearer ***'",
+                "curl -H 'Shop-Auth-Id: a1' -H 'Author: ann' url|curl -H 'Shop-Auth-Id: ***' -H 'Author: ann' url",
+                "{\"myApiKey\": \"a1\", \"key\": \"b\", \"token_type\": \"c\"}|{\"myApiKey\": \"***\", \"key\": \"b\", \"token_type\": \"c\"}",
                 "curl -b 'id=1; b=2' url; curl -b jar url|curl -b '***' url; curl -b jar url",
                 "/opt/bin/sqlcmd -U sa -P a1 -Q x|/opt/bin/sqlcmd -U sa -P *** -Q x",
                 "curl -H \"Authorization: Bearer $T\" -b id=$I|curl -H \"Authorization: Bearer $T\" -b id=$I",
@@ -147,7 +153,7 @@ class SecretsTest {
                 "http://host:8080/a@b|http://host:8080/a@b"
             })
     void secretsAreFoundInUrlsAndCommands(String text, String masked) {
-        assertThat(Secrets.mask(text, Secret.in(text))).isEqualTo(masked);
+        assertThat(bare(Secrets.mask(text, Secret.in(text)))).isEqualTo(masked);
     }
 
     @Test
@@ -155,28 +161,26 @@ class SecretsTest {
         Secrets.addSetting("A_TOKEN", "Jk1Lm2No3");
         Secrets.addSetting("B_TOKEN", "No3Pq4Rs5");
 
-        assertThat(Secrets.mask("<Jk1Lm2No3Pq4Rs5>")).isEqualTo("<***>");
+        assertThat(bare(Secrets.mask("<Jk1Lm2No3Pq4Rs5>"))).isEqualTo("<***>");
     }
 
     @Test
     void eachLineOfAKeyIsMasked() {
         Secrets.addSetting("TLS_KEY", "Tu6Vw7Xy8\nZa9Bc0De1\nFg2Hi3Jk4");
 
-        assertThat(Secrets.mask("1: Za9Bc0De1\n2: Fg2Hi3Jk4.")).isEqualTo("1: ***\n2: ***.");
+        assertThat(bare(Secrets.mask("1: Za9Bc0De1\n2: Fg2Hi3Jk4."))).isEqualTo("1: ***\n2: ***.");
     }
 
     /** This key stays out of the process's set, where its hundreds of parts would slow every later test. */
     @Test
     void allOfAVeryLongLineIsMarked() {
         String endless = IntStream.range(0, 5000).mapToObj(i -> "+/" + i).collect(Collectors.joining());
-        BitSet marked = new BitSet();
+        List<SecretSpan> spans = new ArrayList<>();
 
         SecretEncoding.of(Secret.of("TLS_KEY", "Tu6Vw7Xy8\n" + endless))
-                .forEach(spelling -> spelling.mark("2: " + endless + ".", marked));
+                .forEach(spelling -> spelling.find("2: " + endless + ".", spans));
 
-        assertThat(marked.nextSetBit(0)).isEqualTo(3);
-        assertThat(marked.nextClearBit(3)).isEqualTo(3 + endless.length());
-        assertThat(marked.cardinality()).isEqualTo(endless.length());
+        assertThat(SecretSpan.joined(spans)).containsExactly(new SecretSpan(3, 3 + endless.length(), "TLS_KEY"));
     }
 
     @Test
@@ -189,7 +193,7 @@ class SecretsTest {
             }
         }
 
-        assertThat(kept.toString(ISO_8859_1)).isEqualTo("\u00ff***\r\nlast ***");
+        assertThat(bare(kept.toString(ISO_8859_1))).isEqualTo("\u00ff***\r\nlast ***");
     }
 
     @Test
@@ -202,7 +206,7 @@ class SecretsTest {
                 assertThat(kept.size()).isGreaterThan(9000);
             }
 
-            assertThat(kept.toString(UTF_8).replace(".", "")).isEqualTo("***");
+            assertThat(kept.toString(UTF_8).replace(".", "")).matches("\\*\\*\\*\\[DB_PASSWORD#\\d+]");
         }
     }
 
@@ -214,8 +218,8 @@ class SecretsTest {
         assertThat(Secrets.mask(plain)).isSameAs(plain);
         assertThat(Secrets.mask(leaking))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("bad ***")
-                .hasRootCauseMessage("java.io.IOException: ***");
+                .hasMessage("bad ***[DB_PASSWORD]")
+                .hasRootCauseMessage("java.io.IOException: ***[DB_PASSWORD]");
     }
 
     @Test

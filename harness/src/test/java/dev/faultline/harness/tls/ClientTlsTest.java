@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.tls.internal.CertificateAuthority;
 import dev.faultline.harness.tls.internal.IssuedCertificate;
@@ -95,8 +96,12 @@ class ClientTlsTest {
                             .getPrivateKey(""))
                     .isEqualTo(client.key());
         }
-        assertThat(Secrets.mask(older)).isEqualTo(Secrets.MASK);
-        assertThat(Secrets.mask(client.keyPem()).lines().skip(1).limit(2)).containsOnly(Secrets.MASK);
+        assertThat(Placeholders.withoutNames(Secrets.mask(older))).isEqualTo(Secrets.MASK);
+        assertThat(Placeholders.withoutNames(Secrets.mask(client.keyPem()))
+                        .lines()
+                        .skip(1)
+                        .limit(2))
+                .containsOnly(Secrets.MASK);
     }
 
     @Test

@@ -77,7 +77,7 @@ class RunningServiceTest {
                 .doesNotContain("s1gnature7", "--system");
         try (Stream<Path> files = Files.walk(results)) {
             assertThat(files.filter(Files::isRegularFile))
-                    .anySatisfy(file -> assertThat(file).content(UTF_8).contains("HTTP 503 /health?sig=***"))
+                    .anySatisfy(file -> assertThat(file).content(UTF_8).contains("HTTP 503 /health?sig=***["))
                     .allSatisfy(file -> assertThat(file).content(UTF_8).doesNotContain("s1gnature7"));
         }
     }

@@ -9,6 +9,7 @@ import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.compose.internal.init.DraftTarget;
 import dev.faultline.compose.internal.init.SectionDraft;
 import dev.faultline.compose.internal.init.StackObserver;
+import dev.faultline.compose.internal.privacy.PrivateValueFinder;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.Variables;
@@ -28,6 +29,7 @@ import dev.faultline.harness.system.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,9 +132,15 @@ public final class ForeignServices {
 
     /** Reads settings from the text of a file, where they may also stand under {@code x-faultline}. */
     public static Setting parse(String text, String name, Project project) {
-        Variables variables = new Variables(project.variables());
+        Set<String> referenced = new HashSet<>();
+        Variables variables = new Variables(variable -> {
+            referenced.add(variable);
+            return project.variables().get(variable);
+        });
         Setting section = section(YamlFile.parse(text, name, project, variables));
         Setting written = section(YamlFile.parse(text, name, project, same -> same));
+        new PrivateValueFinder(section.under(ComposeFile.SECTION), Optional.of(written.under(ComposeFile.SECTION)))
+                .addAll(List.of(), referenced);
         DeclaredChecks.requireOwnVariables(
                 section.under(ComposeFile.SECTION),
                 Optional.of(written.under(ComposeFile.SECTION)),

@@ -1,7 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.compose.yaml.Setting;
-import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.store.internal.ComposeInputs;
 import java.nio.file.Files;
@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Rewrites a Compose file so that it works in another directory and holds no secret, and finds the files that it uses. */
+/** Rewrites a Compose file so that it works in another directory and holds no private value, and finds the files that it uses. */
 final class PortableFileRewriter {
     /** The settings whose whole value is a local path. An item of a list has an empty key. */
     private static final Pattern PATH = Pattern.compile("services/[^/]+/((env|label)_file(/|/?/path)?|build(/context)?)"
@@ -93,26 +93,29 @@ final class PortableFileRewriter {
     }
 
     /**
-     * Replaces each mask with a variable, and uses the same variable for equal secrets. Nothing but a {@link #SCHEME}
+     * Replaces each placeholder with a variable, and uses the same variable for equal secrets. Nothing but a {@link #SCHEME}
      * is copied from the unmasked text, so the result cannot leak a secret.
      */
     private String withVariables(SecretCandidate value, String masked) {
-        String text = value.setting().text();
-        String[] parts = masked.split(Pattern.quote(Secrets.MASK), -1);
-        Matcher hidden = Pattern.compile(
-                        Stream.of(parts).map(Pattern::quote).collect(Collectors.joining("(.*?)")), Pattern.DOTALL)
-                .matcher(text);
-        boolean aligned = hidden.matches();
-        StringBuilder result = new StringBuilder(escaped(parts[0]));
-        for (int i = 1; i < parts.length; i++) {
-            String secret = aligned ? hidden.group(i) : i + text;
+        StringBuilder result = new StringBuilder();
+        int at = 0;
+        for (MatchResult placeholder : Placeholders.in(masked)) {
+            // A secret such as "Bearer ${TOKEN}" has the placeholder of its variable in it.
+            String secret = Placeholders.revealed(Placeholders.revealed(placeholder.group()));
             String scheme = schemeBeforeVariable(value, secret);
-            String name = nameOfSecret.computeIfAbsent(
-                    secret.substring(scheme.length()), any -> "SECRET_" + ++unnamedSecrets);
+            String name = nameOfSecret.computeIfAbsent(secret.substring(scheme.length()), any -> unusedName());
             secretNames.add(name);
-            result.append(scheme).append("${").append(name).append("?}").append(escaped(parts[i]));
+            result.append(escaped(masked.substring(at, placeholder.start())));
+            result.append(scheme).append("${").append(name).append("?}");
+            at = placeholder.end();
         }
-        return result.toString();
+        return result.append(escaped(masked.substring(at))).toString();
+    }
+
+    /** A packed file, which may be packed again, has such variables already. */
+    private String unusedName() {
+        String name = "SECRET_" + ++unnamedSecrets;
+        return secretNames.contains(name) || file.referenced().contains(name) ? unusedName() : name;
     }
 
     /** A header such as {@code Bearer ${TOKEN}} is masked as a whole, but the recipient has only the variable. Empty for other secrets. */

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.faultline.compose.internal.DeclaredTest;
 import dev.faultline.compose.internal.Environment;
 import dev.faultline.compose.internal.Service;
+import dev.faultline.compose.internal.privacy.PrivateValueFinder;
 import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
@@ -24,7 +26,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the secrets of a Compose file and adds them to the {@link Secrets} of the process. */
+/**
+ * Adds the secrets of a Compose file, which their names and places reveal, and its {@linkplain PrivateValueFinder private values} to the
+ * {@link Secrets} of the process.
+ */
 final class SecretFinder {
     /** How much of a secret file is read. This is enough for keys and certificate chains. */
     private static final int FILE_BYTES_MAX = 64 * 1024;
@@ -33,10 +38,11 @@ final class SecretFinder {
 
     private final ComposeFile file;
     private final Optional<Setting> written;
+    private final PrivateValueFinder privateValues;
     private final Set<Secret> secrets = new HashSet<>();
     private final Set<String> givenToServices = new HashSet<>();
 
-    /** The variables that are substituted into a secret. They are masked whatever their names are. */
+    /** The variables that are private, or are substituted into a secret. They are masked whatever their names are. */
     private final Map<String, String> variables = new HashMap<>();
 
     /**
@@ -48,6 +54,7 @@ final class SecretFinder {
     private SecretFinder(ComposeFile file, Optional<Setting> written) {
         this.file = file;
         this.written = written;
+        this.privateValues = new PrivateValueFinder(file.top(), written);
     }
 
     static SecretFinder of(ComposeFile file, SourceFiles sources) {
@@ -57,6 +64,7 @@ final class SecretFinder {
     /** @param written the file before its variables were filled in, if that is known */
     static SecretFinder of(ComposeFile file, Optional<Setting> written) {
         SecretFinder found = new SecretFinder(file, written);
+        found.privateValues.addAll(file.services().values(), file.referenced());
         found.names.add(file.project().name());
         for (Service service : file.services().values()) {
             found.names.add(service.name());
@@ -167,9 +175,24 @@ final class SecretFinder {
             variable(name, value);
         }
         Secret.in(value).forEach(found -> add(found.secret()));
+        if (privateValues.addVariable(name, file.project())) {
+            variables.put(name, value);
+        }
     }
 
-    /** Whether a variable that was added is a secret or contains one. */
+    /**
+     * Adds the variables that a program can get although the file does not refer to them. An image may contain the project's env files,
+     * and a local program inherits the whole shell.
+     */
+    void addUnreferenced(Set<String> ofShell) {
+        boolean inherited = privateValues.runsLocalPrograms();
+        file.project().variables().keySet().stream()
+                .filter(name -> inherited || !ofShell.contains(name))
+                .sorted()
+                .forEach(name -> privateValues.addVariable(name, file.project()));
+    }
+
+    /** Whether a variable that was added is private, is a secret or contains one. */
     boolean isSecret(String name, String value) {
         return variables.containsKey(name)
                 || !Secret.in(value).isEmpty()
@@ -217,8 +240,11 @@ final class SecretFinder {
         Setting system = without(top, key -> key.equals(DeclaredTest.KEY) || key.startsWith("x-"));
         return SecretCandidate.map(system, written, scalar -> {
             Map<String, String> known = scalar.setting().project().variables();
-            String text = scalar.with(
-                    name -> variables.containsKey(name) || hidden.contains(name) ? Secrets.MASK : known.get(name));
+            String text = scalar.with(name -> {
+                String value = known.get(name);
+                boolean withheld = variables.containsKey(name) || hidden.contains(name);
+                return withheld && value != null && !value.isEmpty() ? Placeholders.of(name, value) : value;
+            });
             return change.apply(scalar, Secrets.mask(text, scalar.secretsIn(text)));
         });
     }

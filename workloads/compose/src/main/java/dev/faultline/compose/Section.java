@@ -5,6 +5,7 @@ import dev.faultline.compose.internal.init.DraftTarget;
 import dev.faultline.compose.internal.init.SectionDraft;
 import dev.faultline.compose.internal.init.UnclearStackException;
 import dev.faultline.compose.internal.init.WrittenGrants;
+import dev.faultline.compose.internal.privacy.PrivateValueFinder;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.compose.yaml.YamlFile;
@@ -92,6 +93,8 @@ public final class Section {
         OutsideAccess granted = file.top().get(ComposeFile.SECTION, existing).orElse(OutsideAccess.NONE);
         OutsideSetting.refusal(granted, file.services().values())
                 .ifPresent(refusal -> problems.accept(refusal.service().name() + " " + refusal.problem()));
+        new PrivateValueFinder(file.top(), Optional.of(written(sources, file)))
+                .addAll(file.services().values(), file.referenced());
         // A name in lower case is usually meant for a shell in the container.
         List<String> unset = file.missing().stream()
                 .filter(variable -> variable.matches("[A-Z_\\d]{2,}"))

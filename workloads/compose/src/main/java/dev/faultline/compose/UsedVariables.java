@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The variables that decide which system a Compose file describes. A value from {@code .env} is recorded like one from the shell, so that a
- * repetition has it even if that file has changed. A secret from {@code .env} is recorded as unset, so that a repetition reads it there again.
+ * repetition has it even if that file has changed. A private value from {@code .env} is recorded as unset, so that a repetition reads it there again.
  */
 final class UsedVariables {
     private static final String FILE = "COMPOSE_FILE";
@@ -44,6 +44,7 @@ final class UsedVariables {
         DeclaredTest.allIn(file.top().need(ComposeFile.SECTION)).stream()
                 .flatMap(test -> test.variables().inherited().stream())
                 .forEach(name -> secrets.addVariable(name, known.getOrDefault(name, "")));
+        secrets.addUnreferenced(shell.keySet());
         Map<String, String> values = new HashMap<>();
         Set<String> unset = new HashSet<>();
         Set<String> secret = new HashSet<>();

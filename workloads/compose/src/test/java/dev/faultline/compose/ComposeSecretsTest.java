@@ -3,6 +3,7 @@ package dev.faultline.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.system.Origin;
@@ -54,7 +55,7 @@ class ComposeSecretsTest {
                     probe: GET /
                 """, Map.of("CS", "from-the-shell"));
 
-        assertThat(origin.text())
+        assertThat(Placeholders.withoutNames(origin.text()))
                 .contains("/access_token", "Bearer {token}", "sid={token}")
                 .doesNotContain("written-0ut", "from-the-shell");
         assertThat(origin.variables().values()).doesNotContainKey("CS");
@@ -127,10 +128,11 @@ class ComposeSecretsTest {
         assertThat(origin.variables().values()).isEqualTo(Map.of("W", "1"));
         assertThat(origin.variables().secret()).isEqualTo(Set.of("PW", "SALT", "URL", "LICENCE"));
         assertThat(origin.variables().unset()).contains("SEED", "FILED_TOKEN");
-        assertThat(origin.text())
+        assertThat(Placeholders.withoutNames(origin.text()))
                 .contains("--requirepass *** --min-replicas-to-write 1", "redis-cli -a *** ping")
                 .doesNotContain("Hy64", "u:p@");
-        assertThat(Secrets.mask("Fq81mm-Lz Hy64nn-Kw Jt27bb-Xv 1")).isEqualTo("*** *** *** 1");
+        assertThat(Placeholders.withoutNames(Secrets.mask("Fq81mm-Lz Hy64nn-Kw Jt27bb-Xv 1")))
+                .isEqualTo("*** *** *** 1");
     }
 
     @Test
@@ -151,10 +153,11 @@ class ComposeSecretsTest {
             configs: {conf: {content: "port 7\\nrequirepass Hh88-conf\\n"}}
             """ + SECTION, Map.of()).text();
 
-        assertThat(stored)
+        assertThat(Placeholders.withoutNames(stored))
                 .doesNotContainPattern("[A-H][a-h]\\d\\d|word\\b(?<!password)|flag|list")
                 .contains("PIN_KEY=***", "mongodb://ann:***@a,b/shop", "port 7", "licence.txt");
-        assertThat(Secrets.mask("Aa11-env,Bb22-file,Cc33 word,Dd44 flag,Ee55 list,Ff66/url,Gg77-inline,Hh88-conf,7"))
+        assertThat(Placeholders.withoutNames(Secrets.mask(
+                        "Aa11-env,Bb22-file,Cc33 word,Dd44 flag,Ee55 list,Ff66/url,Gg77-inline,Hh88-conf,7")))
                 .isEqualTo("***,".repeat(8) + "7");
     }
 
@@ -186,7 +189,9 @@ class ComposeSecretsTest {
         String stored = read("services:\n  db:\n    image: db\n    " + setting + "\n" + SECTION, Map.of())
                 .text();
 
-        assertThat(stored.replaceAll("\\s+", " ")).doesNotContain("Zq").contains(kept);
+        assertThat(Placeholders.withoutNames(stored).replaceAll("\\s+", " "))
+                .doesNotContain("Zq")
+                .contains(kept);
     }
 
     @Test
@@ -205,7 +210,8 @@ class ComposeSecretsTest {
                 "services: {db: {image: 'pebbles:3', user: '${WHO}', environment: {DB_PASSWORD: pebbles}}}\n" + SECTION,
                 Map.of("WHO", "pebbles"));
 
-        assertThat(origin.text()).contains("pebbles:3", "user: pebbles", "DB_PASSWORD: '***'");
+        assertThat(Placeholders.withoutNames(origin.text()))
+                .contains("pebbles:3", "user: pebbles", "DB_PASSWORD: '***'");
         assertThat(origin.variables().values()).containsEntry("WHO", "pebbles");
     }
 

@@ -173,7 +173,7 @@ class DeclaredChecksTest {
         assertThat(CheckResultRecord.reported(
                                 "rule", CheckResultRecord.When.ALWAYS, answer.outcome(), null, answer.output())
                         .output())
-                .isEqualTo("***");
+                .matches("\\*{3}\\[[\\w#]+]");
     }
 
     @ParameterizedTest

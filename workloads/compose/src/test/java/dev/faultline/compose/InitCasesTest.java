@@ -3,6 +3,7 @@ package dev.faultline.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -130,7 +131,7 @@ class InitCasesTest {
         ComposeFile read = ComposeFile.read(sources, Map.of());
         ClientUrl client = ClientUrl.of(read.top().need(ComposeFile.SECTION), SecretFinder.of(read, sources));
         assertThat(client.login().password()).contains(password);
-        assertThat(Secrets.mask("got " + password)).isEqualTo("got " + Secrets.MASK);
+        assertThat(Placeholders.withoutNames(Secrets.mask("got " + password))).isEqualTo("got " + Secrets.MASK);
     }
 
     @ParameterizedTest

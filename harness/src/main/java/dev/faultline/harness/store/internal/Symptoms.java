@@ -3,12 +3,15 @@ package dev.faultline.harness.store.internal;
 import dev.faultline.checkers.internal.AnomalyKinds;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.internal.legacy.OldRecordInference;
+import dev.faultline.harness.secret.Placeholders;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.VerdictKind;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Found;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +44,22 @@ public final class Symptoms {
 
     /** Whether a mute or a test history lists this symptom, perhaps by the name that it had in an earlier release. */
     public static boolean matches(String listed, String symptom) {
-        return listed.equals(symptom) || listed.equals(releasedName(symptom));
+        // An earlier release shortened a symptom while it still had the values that are now masked.
+        boolean shortened =
+                listed.length() >= CHARS_MAX && !Placeholders.in(symptom).isEmpty();
+        return namesOf(symptom).anyMatch(name -> name.equals(listed) || (shortened && name.startsWith(listed)));
+    }
+
+    /**
+     * The symptom, and the names that earlier releases gave it. They had a bare mask or the value itself in place of a placeholder, so the
+     * result is only for comparisons.
+     */
+    public static Stream<String> namesOf(String symptom) {
+        Stream<String> unmasked = Placeholders.in(symptom).isEmpty()
+                ? Stream.of(symptom)
+                : Stream.of(
+                        symptom, Placeholders.withoutNames(symptom), withoutNumbers(Placeholders.revealed(symptom)));
+        return unmasked.flatMap(name -> Stream.of(name, releasedName(name)));
     }
 
     /** The name that a symptom had before it was made more precise. */
@@ -165,9 +183,20 @@ public final class Symptoms {
                 .toList();
     }
 
-    /** Turns a message into a symptom, by shortening it and replacing its numbers and IDs. */
+    /** Turns a message into a symptom, by shortening it and replacing its numbers and IDs. Its placeholders keep their names. */
     public static String folded(String line) {
-        String text = NUMBERS.matcher(VARYING.matcher(line).replaceAll("#")).replaceAll("#");
-        return text.substring(0, Math.min(text.length(), CHARS_MAX)).strip();
+        String text = withoutNumbers(Placeholders.withoutCounts(line));
+        int end = CHARS_MAX;
+        for (MatchResult placeholder : Placeholders.in(text)) {
+            // The names do not count, so that the symptom ends at the same word as with bare masks.
+            end += placeholder.start() < end ? placeholder.group().length() - Secrets.MASK.length() : 0;
+        }
+        return text.substring(0, Math.min(text.length(), end)).strip();
+    }
+
+    private static String withoutNumbers(String text) {
+        return Placeholders.changeAround(
+                text,
+                part -> NUMBERS.matcher(VARYING.matcher(part).replaceAll("#")).replaceAll("#"));
     }
 }

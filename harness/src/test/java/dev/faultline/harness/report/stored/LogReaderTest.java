@@ -12,6 +12,7 @@ import dev.faultline.harness.report.ParsedPage;
 import dev.faultline.harness.report.StoredRuns;
 import dev.faultline.harness.report.page.Page;
 import dev.faultline.harness.report.stored.LogLine.Mark;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.Json;
@@ -102,7 +103,8 @@ class LogReaderTest {
                 TimestampedLogWriter.writeLine(out, new TimestampedLogLine(ORIGIN.plusSeconds(i), lines.get(i)), UTF_8);
             }
         }
-        assertThat(Files.readString(log)).isEqualTo("reader_password=***\n***\r\n00:00:09 a\rb");
+        assertThat(Placeholders.withoutNames(Files.readString(log)))
+                .isEqualTo("reader_password=***\n***\r\n00:00:09 a\rb");
         assertThat(RunReader.read(run).excerpt().lines())
                 .extracting(LogLine::at)
                 .containsExactly(0L, SECOND, 2 * SECOND);

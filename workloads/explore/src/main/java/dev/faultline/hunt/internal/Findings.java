@@ -61,8 +61,7 @@ public final class Findings {
 
     /** Whether the user has listed this symptom. */
     public boolean isKnown(String symptom) {
-        String released = Symptoms.releasedName(symptom);
-        return known.stream().anyMatch(text -> symptom.contains(text) || released.contains(text))
+        return Symptoms.namesOf(symptom).anyMatch(name -> known.stream().anyMatch(name::contains))
                 || muted.stream().anyMatch(listed -> Symptoms.matches(listed, symptom));
     }
 

@@ -115,7 +115,7 @@ class CommandClientTest {
                             () -> log().toFile().length() > 0))
                     .isTrue();
         }
-        assertThat(log()).hasContent("denied: ***");
+        assertThat(log()).content().matches("denied: \\*{3}\\[[\\w#]+]\\n?");
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.faultline.harness.fault.internal.trigger;
 
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Field;
-import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.internal.HasProcessSupervisor;
 import java.time.Duration;
@@ -35,10 +34,10 @@ final class ShellNodeControl implements NodeControl, AutoCloseable {
         });
     }
 
-    /** A matching line is stored with the run, so its secrets are masked. */
+    /** A trigger must see the line as it was logged. The excerpt that the run stores is masked. */
     @Override
     public Runnable followLog(Node node, Consumer<String> lines) {
-        return NodeLogs.follow(field.system(), field.cluster(), node, line -> lines.accept(Secrets.mask(line)));
+        return NodeLogs.follow(field.system(), field.cluster(), node, lines);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.faultline.harness.net.internal.call;
 
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -84,9 +85,14 @@ record CallName(String text, int variant, List<String> commands, Durability dura
                 both);
     }
 
+    /** A stored trap finds its call by name in another process, so the name has bare masks. */
+    static String masked(String text) {
+        return Placeholders.withoutNames(Secrets.mask(text));
+    }
+
     /** A path or a key, with {@code *} in place of each part that is no plain word. */
     static String withoutIds(String path) {
-        return TOKEN.matcher(Secrets.mask(path))
+        return TOKEN.matcher(masked(path))
                 .replaceAll(part -> WORD.matcher(part.group()).matches() ? "$0" : "*");
     }
 }

@@ -3,7 +3,6 @@ package dev.faultline.harness.net.internal.call;
 import dev.faultline.harness.net.internal.call.MessageContent.Field;
 import dev.faultline.harness.net.internal.tls.RelaySocket;
 import dev.faultline.harness.net.internal.tls.RelayedTls;
-import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -204,7 +203,7 @@ final class DecodedConnection {
     }
 
     private HeldMessage observe(CallName call, String result, MessageContent content, int bytes) throws IOException {
-        String name = Secrets.mask(call.text()).replaceAll("[^ -~]", "?");
+        String name = CallName.masked(call.text()).replaceAll("[^ -~]", "?");
         CallMessage message = new CallMessage(
                 shared.link,
                 name.substring(0, Math.min(name.length(), NAME_MAX)).strip(),

@@ -1,7 +1,6 @@
 package dev.faultline.harness.net.internal.call;
 
 import dev.faultline.harness.net.internal.call.MessageContent.Field;
-import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.List;
@@ -93,7 +92,7 @@ final class MongoDecoder implements ProtocolDecoder {
                 .text();
         return CallName.of(
                         command,
-                        Secrets.mask(collection).replaceAll("\\d+", "*").replaceAll("[^\\w.*$-]", "_"))
+                        CallName.masked(collection).replaceAll("\\d+", "*").replaceAll("[^\\w.*$-]", "_"))
                 .varying(body.fieldNames());
     }
 

@@ -2,6 +2,7 @@ package dev.faultline.harness.run.internal.settings;
 
 import dev.faultline.checkers.internal.SettingException;
 import dev.faultline.harness.option.Option;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RecordedVariables;
@@ -61,7 +62,10 @@ public record SecretOptions(SystemUnderTest system) {
     /** The options as a run stores and shows them. */
     public Map<String, String> masked(Map<String, String> options) {
         return replaced(
-                options, (name, value) -> Secret.isName(name) ? Secrets.MASK : Secrets.mask(value, Secret.in(value)));
+                options,
+                (name, value) -> Secret.isName(name)
+                        ? Secrets.MASK
+                        : Placeholders.withoutNames(Secrets.mask(value, Secret.in(value))));
     }
 
     /** The launch with its {@link #variables}. */
@@ -89,7 +93,8 @@ public record SecretOptions(SystemUnderTest system) {
             String value = options.getOrDefault(name, "");
             boolean secret = Secret.isName(name)
                     || value.equals(reference(name))
-                    || !Secret.in(value).isEmpty();
+                    || !Secret.in(value).isEmpty()
+                    || !Secrets.maskPrivate(value).equals(value);
             if (option.isText() && !value.isEmpty() && secret) {
                 all.put(name, replacement.apply(name, value));
             }

@@ -4,6 +4,7 @@ import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.harness.run.internal.verdict.analysis.FatalLogCheck;
+import dev.faultline.harness.run.internal.verdict.analysis.LogRulesRecord;
 import dev.faultline.harness.run.internal.verdict.analysis.TerminalSanitizer;
 import dev.faultline.harness.run.internal.verdict.analysis.UserImageLogCheck;
 import dev.faultline.harness.store.Clause;
@@ -62,6 +63,7 @@ final class CrashRules {
 
     static List<RuleResult> noLogIsFatal(StoredRun run) {
         Optional<UserImageLogCheck> ofImages = RunsUserImages.patternsOf(run.system())
+                .or(() -> LogRulesRecord.read(run.folder()).map(LogRulesRecord::patterns))
                 .filter(declared -> run.behavior().decidesCrashesByProcesses())
                 .map(declared -> new UserImageLogCheck(
                         run.folder(), run.faults(), Instant.parse(run.test().startedAt()), declared, run.behavior()));

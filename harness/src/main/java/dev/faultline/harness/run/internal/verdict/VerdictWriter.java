@@ -26,6 +26,7 @@ import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.VerdictRecord.Reason;
+import dev.faultline.harness.store.internal.ComposeInputs;
 import dev.faultline.harness.store.internal.CrashPoints;
 import dev.faultline.harness.store.internal.FenceFile;
 import dev.faultline.harness.store.internal.LaunchRecord;
@@ -91,7 +92,13 @@ public final class VerdictWriter {
         run.recovery().ifPresent(samples -> samples.write(folder));
         TextFiles.write(folder.results(), ResultsEdn.print(verdict) + "\n");
         if (!ReplayScript.isPacked(folder)) {
-            TextFiles.write(folder.replay(), ReplayScript.of(LaunchRecord.read(folder, run.test())));
+            TextFiles.write(
+                    folder.replay(),
+                    ReplayScript.of(
+                            LaunchRecord.read(folder, run.test()),
+                            ComposeInputs.read(folder)
+                                    .map(ComposeInputs::secrets)
+                                    .orElse(List.of())));
         }
         if (!folder.replay().toFile().setExecutable(true)) {
             LOG.warn("{} cannot be made executable", folder.replay());

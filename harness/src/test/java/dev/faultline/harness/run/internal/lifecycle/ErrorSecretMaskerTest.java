@@ -7,9 +7,12 @@ import dev.faultline.harness.client.UnreadableData;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.run.Recorder;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ErrorSecretMaskerTest implements Recorder {
@@ -35,8 +38,21 @@ class ErrorSecretMaskerTest implements Recorder {
 
         assertThat(heard)
                 .containsExactly(
-                        Completion.info("overdrawn", "login with *** failed"),
+                        Completion.info("overdrawn", "login with " + Placeholders.of("", "overdrawn") + " failed"),
                         Completion.fail(5, FailureKind.DECLINED, "the account is overdrawn"),
-                        Completion.fail(5, UnreadableData.SAID + "***"));
+                        Completion.fail(5, UnreadableData.SAID + Placeholders.of("", "overdrawn")));
+    }
+
+    @Test
+    void privateValuesInAReplyStayEqualOrDifferent() {
+        Secrets.addPrivate("REPLIED", List.of("Rp7xQ2mK9v", "Rp8yW3nL0z"));
+        Recorder masked = new ErrorSecretMasker(this);
+        Object value = List.of(1L, "Rp7xQ2mK9v", Map.of("Rp8yW3nL0z", Set.of("Rp7xQ2mK9v")));
+
+        masked.completed(new Invocation(0, 0, 0, "read", null), 1, Completion.ok(value));
+
+        assertThat(heard)
+                .containsExactly(
+                        Completion.ok(List.of(1L, "***[REPLIED]", Map.of("***[REPLIED.2]", Set.of("***[REPLIED]")))));
     }
 }

@@ -3,6 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.run.fault.KnownFaults;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
@@ -63,7 +64,11 @@ class ErrorReplyRemarksTest {
         Secrets.add(Secret.of("password", password));
         fails(3100, "HTTP 500 \u001b[31m\u202e" + password + "\n" + "x".repeat(100));
 
-        assertThat(remarks()).singleElement().asString().endsWith("“\\u202e*** " + "x".repeat(35) + "…”");
+        String placeholder = Placeholders.of("password", password);
+        assertThat(remarks())
+                .singleElement()
+                .asString()
+                .endsWith("“\\u202e" + placeholder + " " + "x".repeat(38 - placeholder.length()) + "…”");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.faultline.cli.internal.ci;
 
 import dev.faultline.harness.option.Words;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.internal.LaunchRecord;
@@ -82,6 +83,6 @@ public final class TestName {
         return Stream.concat(byName, Secret.in(word).stream().map(Secret.Found::start))
                 .min(Integer::compare)
                 .map(start -> word.substring(0, start) + Secrets.MASK)
-                .orElseGet(() -> Secrets.mask(word));
+                .orElseGet(() -> Placeholders.withoutNames(Secrets.mask(word)));
     }
 }

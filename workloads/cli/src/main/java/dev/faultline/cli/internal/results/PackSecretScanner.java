@@ -16,15 +16,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Searches a packed run for secrets. A run stores none, so their values come from the shell and the Compose files. */
+/** Searches a packed run for secrets and private values. A run stores none, so their values come from the shell and the Compose files. */
 final class PackSecretScanner {
     private static final String REPORT = "report.html";
+
+    /** Faultline's own part of a report has colors and URLs that a mounted file may have too. */
+    private static final Pattern OWN_CODE = Pattern.compile("(?s)<(style|script)>.*?</\\1>|<link rel=\"icon\"[^>]*>");
 
     private PackSecretScanner() {}
 
@@ -47,14 +52,7 @@ final class PackSecretScanner {
         }
         try (ZipFile zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
-                // Masking changes the checksum only if it finds something.
-                CRC32 masked = new CRC32();
-                try (InputStream in = zip.getInputStream(entry);
-                        OutputStream out =
-                                Secrets.mask(new CheckedOutputStream(OutputStream.nullOutputStream(), masked))) {
-                    in.transferTo(out);
-                }
-                if (masked.getValue() != entry.getCrc() || hasCompressedSecret(zip, entry)) {
+                if (entry.getName().endsWith("/" + REPORT) ? isInReport(zip, entry) : isInFile(zip, entry)) {
                     String name = entry.getName().replaceFirst("[^/]*/", "");
                     if (!allowed.test(name)) {
                         throw new IllegalArgumentException("RUN: " + name
@@ -71,12 +69,24 @@ final class PackSecretScanner {
         return warnings;
     }
 
-    private static boolean hasCompressedSecret(ZipFile zip, ZipEntry entry) throws IOException {
-        if (Secrets.isEmpty() || !entry.getName().endsWith("/" + REPORT)) {
+    /** Masking changes the checksum only if it finds something. */
+    private static boolean isInFile(ZipFile zip, ZipEntry entry) throws IOException {
+        CRC32 masked = new CRC32();
+        try (InputStream in = zip.getInputStream(entry);
+                OutputStream out = Secrets.mask(new CheckedOutputStream(OutputStream.nullOutputStream(), masked))) {
+            in.transferTo(out);
+        }
+        return masked.getValue() != entry.getCrc();
+    }
+
+    private static boolean isInReport(ZipFile zip, ZipEntry entry) throws IOException {
+        if (Secrets.isEmpty()) {
             return false;
         }
         try (InputStream in = zip.getInputStream(entry)) {
-            return ViewerData.compressedTexts(new String(in.readAllBytes(), StandardCharsets.UTF_8)).stream()
+            String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return Stream.concat(
+                            Stream.of(OWN_CODE.matcher(page).replaceAll("")), ViewerData.compressedTexts(page).stream())
                     .distinct()
                     .anyMatch(text -> !Secrets.mask(text).equals(text));
         }

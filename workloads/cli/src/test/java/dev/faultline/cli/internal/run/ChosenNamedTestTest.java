@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.store.internal.CommandPrinter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ class ChosenNamedTestTest {
         var options = test.toRun(List.of(), new ClassPathOption()).options;
         var resolved = options.resolve(options.seed());
 
-        assertThat(resolved.system().origin().orElseThrow() + resolved.command())
+        assertThat(Placeholders.withoutNames(resolved.system().origin().orElseThrow() + resolved.command()))
                 .contains("postgres://shop:***@db")
                 .doesNotContain("zq0", "zq1", "OTHER_JWT");
         assertThat(CommandPrinter.print(test.launch("./faultline", 7, resolved.system(), options.classPath)))

@@ -4,6 +4,7 @@ import dev.faultline.compose.internal.Environment;
 import dev.faultline.compose.internal.ProcessSettings;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.yaml.Setting;
+import dev.faultline.harness.secret.PlainWords;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -267,9 +268,17 @@ record Credentials(Tier tier, Tier entry, String service, Map<String, String> in
         return Stream.of(names)
                 .map(name -> inline.getOrDefault(
                         name,
-                        given.getOrDefault(name, tier.primary().builtIn(name)).replace("$", "$$")))
+                        asWritten(name, given.getOrDefault(name, tier.primary().builtIn(name)))))
                 .filter(value -> !value.isEmpty())
                 .findFirst();
+    }
+
+    /** A private value of the shell or of {@code .env} is not copied to the Compose file. */
+    private String asWritten(String name, String value) {
+        Map<String, String> ofProject = tier.primary().service().at().project().variables();
+        return value.equals(ofProject.get(name)) && !PlainWords.ANY.isPlain(value)
+                ? "${" + name + "}"
+                : value.replace("$", "$$");
     }
 
     private static String encoded(String value) {

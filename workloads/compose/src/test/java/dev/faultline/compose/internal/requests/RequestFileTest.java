@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.harness.secret.Placeholders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -290,7 +291,8 @@ class RequestFileTest {
                 request: GET /notes?access_token={token}&api_key=${KEY:?}
                 """;
 
-        assertThat(SecretVariables.masked(section)).isEqualTo(section.replace("/written-out", "***"));
+        assertThat(SecretVariables.masked(section))
+                .isEqualTo(section.replace("/written-out", Placeholders.of("", "/written-out")));
     }
 
     @Test

@@ -1,6 +1,9 @@
 package dev.faultline.kubernetes.internal.pods;
 
+import dev.faultline.harness.secret.PlainWords;
 import dev.faultline.harness.secret.Secrets;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,8 +32,8 @@ public final class SecretMasks {
     private SecretMasks() {}
 
     /**
-     * Masks the Secrets among these objects, and the passwords in their variables. A value that equals the name of an
-     * object or an image cannot be masked everywhere, because it occurs in ordinary log lines.
+     * Masks the Secrets among these objects, and the private values in their variables, commands and ConfigMaps. A value that
+     * equals the name of an object or an image cannot be masked everywhere, because it occurs in ordinary log lines.
      */
     public static void add(List<? extends HasMetadata> objects) {
         Set<String> names = new HashSet<>();
@@ -43,11 +46,33 @@ public final class SecretMasks {
                         .forEach(variable -> Secrets.addSetting(variable.getName(), variable.getValue()));
             });
         }
+        Stream<String> namespaces =
+                objects.stream().map(object -> object.getMetadata().getNamespace());
+        PlainWords words = new PlainWords(Stream.concat(names.stream(), namespaces)
+                .filter(Objects::nonNull)
+                .toList());
         for (HasMetadata object : objects) {
             if (object instanceof Secret secret) {
                 values(secret).forEach((key, value) -> add(key, value.strip(), names));
+            } else if (object instanceof ConfigMap map) {
+                map.getData().forEach((key, value) -> Secrets.addPrivate(key, words.privateIn(String.valueOf(value))));
             }
+            PodTemplates.spec(object).stream()
+                    .flatMap(PodTemplates::containers)
+                    .forEach(container -> addPrivate(container, words));
         }
+    }
+
+    private static void addPrivate(Container container, PlainWords words) {
+        container.getEnv().stream()
+                .filter(variable -> variable.getName() != null && variable.getValue() != null)
+                .forEach(variable -> Secrets.addPrivate(variable.getName(), words.privateIn(variable.getValue())));
+        Secrets.addPrivate(
+                container.getName() + ".command",
+                Stream.concat(container.getCommand().stream(), container.getArgs().stream())
+                        .flatMap(word -> words.privateIn(String.valueOf(word)).stream())
+                        .distinct()
+                        .toList());
     }
 
     private static void add(String key, String value, Set<String> names) {

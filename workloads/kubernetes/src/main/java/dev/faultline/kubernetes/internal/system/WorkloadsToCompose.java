@@ -45,7 +45,6 @@ final class WorkloadsToCompose {
     /** Stands for a password that is in a Secret. */
     private static final String IN_SECRET = "in-a-kubernetes-secret";
 
-    private static final Pattern PASSWORD = Pattern.compile("(?i).*(PASSWORD|TOKEN|SECRET).*");
     private static final Pattern REDIS_PASSWORD = Pattern.compile("--requirepass\\s+(\"[^\"]*\"|'[^']*'|\\S+)");
 
     private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.-])([a-z0-9-]+)(\\.[a-z0-9.-]+)?:(\\d{1,5})\\b");
@@ -235,10 +234,11 @@ final class WorkloadsToCompose {
             }
         });
         inSecrets.keySet().forEach(name -> variables.put(name, reference(name)));
-        variables.replaceAll((name, value) ->
-                !PASSWORD.matcher(name).matches() || value.isEmpty() || value.matches("(?i)yes|no|true|false")
-                        ? value
-                        : inSecrets.containsKey(name) ? IN_SECRET : reference(name));
+        variables.replaceAll((name, value) -> !dev.faultline.harness.secret.Secret.isName(name)
+                        || value.isEmpty()
+                        || value.matches("(?i)yes|no|true|false")
+                ? value
+                : inSecrets.containsKey(name) ? IN_SECRET : reference(name));
         inSecrets.forEach(
                 (name, found) -> passwords.put(List.of(set.controller().name(), name), found));
         return variables;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.cluster.TestedSystem;
@@ -212,7 +213,8 @@ class SystemDescriptionTest {
                         .members())
                 .hasSameSizeAs(subject.members());
 
-        assertThat(Secrets.mask("of-the-first-login")).isEqualTo(Secrets.MASK);
+        assertThat(Placeholders.withoutNames(Secrets.mask("of-the-first-login")))
+                .isEqualTo(Secrets.MASK);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> subject.login().apply(name -> Map.of("other", "x")))
                 .withMessageEndingWith("the Secret login has no key word (other)");

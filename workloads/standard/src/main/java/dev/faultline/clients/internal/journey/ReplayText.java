@@ -2,6 +2,7 @@ package dev.faultline.clients.internal.journey;
 
 import dev.faultline.checkers.internal.journey.JourneyReply;
 import dev.faultline.checkers.internal.journey.JourneyRequest;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -45,19 +46,29 @@ public record ReplayText(int own, int latest) {
                         .anyMatch(number -> number >= latest && number <= JourneyRequest.FIRST_JOURNEY);
     }
 
-    /** What looks like a token becomes a digest, which can still be compared. */
+    /** What looks like a token becomes a digest, and a masked value its placeholder. Both can still be compared. */
     String of(String text) {
-        String named = Secrets.mask(text).replace(Integer.toString(own), JourneyReply.FRESH);
+        return shortened(Placeholders.changeAround(Secrets.mask(text), this::withoutVarying));
+    }
+
+    /** The same without numbers and digests, which may be IDs. So may the values that placeholders of one name stand for. */
+    String shapeOf(String text) {
+        String plain = Placeholders.changeAround(Secrets.mask(text), this::withoutVarying);
+        return Placeholders.changeAround(
+                shortened(Placeholders.withoutCounts(plain)), part -> part.replaceAll("\\{#\\w+}|\\d+", "#"));
+    }
+
+    private String withoutVarying(String text) {
+        String named = text.replace(Integer.toString(own), JourneyReply.FRESH);
         String plain = TIME.matcher(named).replaceAll("{time}");
         for (Pattern random : List.of(RANDOM, TOKEN)) {
             plain = random.matcher(plain).replaceAll(found -> digest(found.group()));
         }
-        return plain.length() <= LENGTH_MAX ? plain : plain.substring(0, LENGTH_MAX) + "... " + digest(plain);
+        return plain;
     }
 
-    /** The same without numbers and digests, which may be IDs. */
-    String shapeOf(String text) {
-        return of(text).replaceAll("\\{#\\w+}|\\d+", "#");
+    private static String shortened(String text) {
+        return text.length() <= LENGTH_MAX ? text : text.substring(0, LENGTH_MAX) + "... " + digest(text);
     }
 
     /** The path of a redirect. */
@@ -65,8 +76,8 @@ public record ReplayText(int own, int latest) {
         return shapeOf(location.replaceFirst("^\\w+://[^/]*", "").replaceFirst("[?#;].*", ""));
     }
 
-    /** It is too short to reveal the text. */
-    static String digest(String text) {
+    /** It is too short to reveal a long text. */
+    private static String digest(String text) {
         return "{#%06x}".formatted(text.hashCode() & 0xffffff);
     }
 }

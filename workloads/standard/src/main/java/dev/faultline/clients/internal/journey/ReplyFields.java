@@ -2,8 +2,8 @@ package dev.faultline.clients.internal.journey;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.faultline.checkers.internal.journey.JourneyReply;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secret;
-import dev.faultline.harness.secret.Secrets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,14 +64,14 @@ public final class ReplyFields {
         }
     }
 
-    /** A secret that no step captures is unknown to the masking. */
+    /** A secret that no step captures is unknown to the masking. It may be short, so a digest would let a reader guess it. */
     private void addMember(String path, Map.Entry<String, JsonNode> member) {
         JsonNode value = member.getValue();
         if (Secret.isName(member.getKey())
                 && value.isTextual()
                 && !value.asText().isEmpty()
                 && !text.isOwn(value.asText())) {
-            column(path).add(ReplayText.digest(Secrets.mask(value.asText())));
+            column(path).add(Placeholders.of(member.getKey(), value.asText()));
         } else {
             add(path, value);
         }

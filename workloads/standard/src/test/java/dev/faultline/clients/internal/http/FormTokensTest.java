@@ -2,6 +2,7 @@ package dev.faultline.clients.internal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;
 import java.util.List;
@@ -28,6 +29,6 @@ class FormTokensTest extends ScriptedClients {
 
         open("set", Map.of("set", Map.of("add", add, "read", "GET /")));
 
-        assertThat(Secrets.mask(logged)).isEqualTo(masked);
+        assertThat(Placeholders.withoutNames(Secrets.mask(logged))).isEqualTo(masked);
     }
 }

@@ -123,7 +123,7 @@ class LoginSessionTest extends ScriptedClients {
         assertThat(call("add", 1L, reply(202, "uncaptured")).error()).doesNotContain("uncaptured");
         assertThat(call("add", 1L, reply(200, "{\"access\":\"ech0ed-back\"}"), reply(500, "bad ech0ed-back"))
                         .error())
-                .isEqualTo("HTTP 500 bad ***");
+                .matches("HTTP 500 bad \\*{3}\\[[\\w#]+]");
     }
 
     @Test

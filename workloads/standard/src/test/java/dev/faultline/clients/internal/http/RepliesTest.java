@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.operation.Completion;
+import dev.faultline.harness.secret.Placeholders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -232,7 +233,7 @@ class RepliesTest extends ScriptedClients {
     @Test
     void a_quoted_request_has_no_secret() {
         assertThatThrownBy(() -> checkBeforeLoad("set", set("GET /o?api_key=in-the-query"), ok("[9]")))
-                .hasMessageContaining("GET /o?api_key=*** got");
+                .hasMessageContaining("GET /o?api_key=" + Placeholders.of("api_key", "in-the-query") + " got");
     }
 
     @Test

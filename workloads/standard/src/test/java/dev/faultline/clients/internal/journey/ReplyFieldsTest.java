@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.faultline.harness.secret.Secret;
+import dev.faultline.harness.secret.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -98,7 +100,20 @@ class ReplyFieldsTest {
     @Test
     void a_short_secret_is_known_by_the_name_of_its_field() throws JsonProcessingException {
         assertThat(json("{'user': {'api_token': 'abc'}}").get("$.user.api_token"))
-                .matches("\\{#\\p{XDigit}{6}}");
+                .matches("\\*\\*\\*\\[[\\w#]+]");
+    }
+
+    @Test
+    void replies_that_differ_only_in_masked_values_stay_different() throws JsonProcessingException {
+        Secrets.addPrivate("OWNER1", List.of("Ow4nX8qZ2k"));
+        Secrets.addPrivate("OWNER2", List.of("Ow5mY9rA3j"));
+        Secrets.add(Secret.of("session", "first-owner"));
+        Secrets.add(Secret.of("session", "other-owner"));
+
+        assertThat(lines("for Ow4nX8qZ2k")).isEqualTo(lines("for Ow4nX8qZ2k")).isNotEqualTo(lines("for Ow5mY9rA3j"));
+        assertThat(json("{'by': 'first-owner'}")).isNotEqualTo(json("{'by': 'other-owner'}"));
+        assertThat(json("{'token': 'first-owner'}")).isNotEqualTo(json("{'token': 'other-owner'}"));
+        assertThat(TEXT.ofLocation("/7/Ow4nX8qZ2k")).isEqualTo("/#/***[OWNER1]");
     }
 
     @Test

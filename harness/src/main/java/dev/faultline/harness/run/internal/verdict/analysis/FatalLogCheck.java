@@ -9,6 +9,7 @@ import dev.faultline.harness.run.internal.legacy.DamageExcuses;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.verdict.analysis.CrashSignScanner.Kind;
 import dev.faultline.harness.run.internal.verdict.analysis.CrashSignScanner.Sign;
+import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
@@ -188,7 +189,8 @@ public final class FatalLogCheck {
                     .filter((system instanceof HasLogPatterns own ? own.logPatterns(common) : common)::alarms);
         }
         List<Sign> signs = new ArrayList<>();
-        scanner(declared.get(), node).scan(lines.iterator(), signs::add);
+        scanner(declared.get(), node)
+                .scan(lines.stream().map(Placeholders::revealed).iterator(), signs::add);
         return signs.stream()
                 .filter(sign -> sign.kind() == Kind.DEFECT || (sign.kind() == Kind.DEATH && !mayExit))
                 .map(sign -> lines.get(sign.index()))

@@ -6,8 +6,10 @@ import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.CommandPrinter;
 import dev.faultline.harness.store.internal.LaunchRecord;
+import dev.faultline.harness.store.internal.WithheldVariables;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,12 +23,14 @@ public final class ReplayScript {
     /**
      * Maven and Java commands must start in their project, which only the caller knows. The launcher is three
      * directories up.
+     *
+     * @param withheld the variables of the Compose file whose values the run has not stored
      */
-    public static String of(LaunchRecord launch) {
-        RecordedVariables variables = launch.variables();
+    public static String of(LaunchRecord launch, Collection<String> withheld) {
+        RecordedVariables variables = WithheldVariables.listedIn(launch.variables(), withheld);
         StringBuilder script =
                 new StringBuilder("#!/bin/sh\n# Runs the same test again, from the top of the project.\n");
-        script.append(requireSecrets(variables));
+        script.append(requireAll(secretChecks(variables)));
         if (launch.startsInClone()) {
             script.append("[ -e ./faultline ] || { cd -P \"$(dirname \"$0\")\" && cd -P ../../..; }\n");
         }
@@ -44,14 +48,16 @@ public final class ReplayScript {
         StringBuilder script = new StringBuilder(PACKED)
                 .append("launcher=${FAULTLINE:-$(command -v faultline || echo ./faultline)}\n")
                 .append("case $launcher in /*) ;; *) launcher=$PWD/$launcher ;; esac\n")
-                .append(require(
+                .append(requireAll(check(
                         "[ -f \"$launcher\" ]",
-                        "put faultline on the PATH, or set FAULTLINE to the path of its launcher"))
-                .append(requireSecrets(variables))
+                        "put faultline on the PATH, or set FAULTLINE to the path of its launcher")))
                 .append("CDPATH= cd -- \"$(dirname -- \"$0\")\" || exit 254\n");
-        needed.forEach(file -> script.append(require(
-                "[ -e " + Words.inShell(file) + " ]",
-                file + " is missing: copy it there, or pack the run with --include")));
+        String fileChecks = needed.stream()
+                .map(file -> check(
+                        "[ -e " + Words.inShell(file) + " ]",
+                        file + " is missing: copy it there, or pack the run with --include"))
+                .collect(Collectors.joining());
+        script.append(requireAll(secretChecks(variables) + fileChecks));
         modes.forEach((file, mode) -> script.append("chmod " + mode + " " + Words.inShell(file) + "\n"));
         return script + "exec " + variables.env() + "\"$launcher\" " + Words.inShell(arguments) + " \"$@\"\n";
     }
@@ -65,16 +71,20 @@ public final class ReplayScript {
                                 .startsWith(PACKED));
     }
 
-    private static String requireSecrets(RecordedVariables variables) {
+    private static String secretChecks(RecordedVariables variables) {
         return variables.secret().stream()
-                .map(name -> require(
+                .map(name -> check(
                         "printenv " + Words.inShell(name) + " >/dev/null",
                         name + " is not set: the run used this secret and did not store it; export it"))
                 .collect(Collectors.joining());
     }
 
-    /** The shell's own exit code for a failure is 1 or 2, which would read as a verdict. */
-    private static String require(String condition, String message) {
-        return condition + " || { echo " + Words.inShell(message) + " >&2; exit 254; }\n";
+    private static String check(String condition, String message) {
+        return condition + " || { echo " + Words.inShell(message) + " >&2; faultline_missing=1; }\n";
+    }
+
+    /** Names all that is missing before it exits. The shell's own exit code for a failure is 1 or 2, which would read as a verdict. */
+    private static String requireAll(String checks) {
+        return checks.isEmpty() ? "" : "faultline_missing=\n" + checks + "[ -z \"$faultline_missing\" ] || exit 254\n";
     }
 }

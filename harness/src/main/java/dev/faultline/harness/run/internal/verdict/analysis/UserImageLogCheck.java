@@ -9,6 +9,8 @@ import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
 import dev.faultline.harness.run.internal.verdict.analysis.CrashSignScanner.Sign;
+import dev.faultline.harness.secret.Placeholders;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
@@ -20,6 +22,7 @@ import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -47,18 +50,23 @@ public final class UserImageLogCheck {
     private final FatalLogCheck search;
     private final Instant origin;
     private final LogPatterns declared;
+    private final Optional<LogRulesRecord> stored;
     private final List<ExitTimes.Exit> exits;
     private final List<FailedStarts.Failure> failedStarts;
     private final Map<String, Sign> clues = new TreeMap<>();
 
-    /** @param origin the history's time zero */
+    /**
+     * @param origin the history's time zero
+     * @param declared the user's patterns, for a run that has not {@linkplain LogRulesRecord stored} them
+     */
     public UserImageLogCheck(
             RunFolder folder, FaultsRecord faults, Instant origin, LogPatterns declared, ReleaseBehavior behavior) {
         this.search = new FatalLogCheck(faults, behavior);
         this.folder = folder;
         this.faults = faults;
         this.origin = origin;
-        this.declared = declared;
+        this.stored = LogRulesRecord.read(folder);
+        this.declared = stored.map(LogRulesRecord::patterns).orElse(declared);
         this.exits = ExitTimes.read(folder).exits();
         this.failedStarts = FailedStarts.read(folder).nodes();
     }
@@ -79,7 +87,9 @@ public final class UserImageLogCheck {
         new CrashSignScanner(declared, List.of(), ReleaseBehavior.present())
                 .scan(List.of(line).iterator(), sign -> words.append(sign.excerpt()));
         String text = words.isEmpty() ? line : words.toString();
-        String regex = text.substring(0, Math.min(text.length(), PATTERN_LENGTH_MAX))
+        // The pattern is applied to the line as it was logged.
+        String open = Placeholders.withoutNames(text).replace(Secrets.MASK, "\0");
+        String regex = open.substring(0, Math.min(open.length(), PATTERN_LENGTH_MAX))
                 .replaceAll("[\\\\^.|?*+()\\[{]", "\\\\$0")
                 .replaceAll("[0-9]+", "\\\\d+")
                 .replaceAll("[^ -~]+|['$]", ".+")
@@ -91,15 +101,17 @@ public final class UserImageLogCheck {
         long[] times = epochMillis(log);
         Instant logOrigin = origin.plus(LogClockOffset.of(log));
         BitSet fatal = new BitSet();
+        List<Sign> signs = new ArrayList<>();
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(Files.newInputStream(log), UTF_8))) {
-            search.scanner(declared, node).scan(search.asChecked(reader.lines()).iterator(), sign -> {
-                long time = sign.index() < times.length ? times[sign.index()] : NO_TIME;
-                if (counts(node, sign, time, logOrigin)) {
-                    fatal.set(sign.index());
-                } else {
-                    clues.merge(node, sign, (first, next) -> next.kind().compareTo(first.kind()) < 0 ? next : first);
-                }
-            });
+            search.scanner(declared, node).scan(search.asChecked(reader.lines()).iterator(), signs::add);
+        }
+        for (Sign sign : stored.isPresent() ? stored.get().corrected(log, signs) : signs) {
+            long time = sign.index() < times.length ? times[sign.index()] : NO_TIME;
+            if (counts(node, sign, time, logOrigin)) {
+                fatal.set(sign.index());
+            } else {
+                clues.merge(node, sign, (first, next) -> next.kind().compareTo(first.kind()) < 0 ? next : first);
+            }
         }
         return fatal;
     }

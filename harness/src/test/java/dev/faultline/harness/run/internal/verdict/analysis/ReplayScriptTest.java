@@ -76,16 +76,31 @@ class ReplayScriptTest {
     void scriptAndCommandRestoreValuesHideWhatWasUnsetAndPassSecretsOn() throws Exception {
         String expected = "1 'or' $2|unset|a b|run --seed 1\nexit 0";
 
-        assertThat(shell(ReplayScript.of(OldCommandParser.parse(test(VARIABLES))), OTHER_SHELL))
+        assertThat(shell(ReplayScript.of(OldCommandParser.parse(test(VARIABLES)), List.of()), OTHER_SHELL))
                 .isEqualTo(expected);
         assertThat(shell(test(VARIABLES).command(), OTHER_SHELL)).isEqualTo(expected);
     }
 
     @Test
     void neitherStartsARunWhenASecretIsMissing() throws Exception {
-        assertThat(shell(ReplayScript.of(OldCommandParser.parse(test(VARIABLES))), Map.of()))
+        assertThat(shell(ReplayScript.of(OldCommandParser.parse(test(VARIABLES)), List.of()), Map.of()))
                 .isEqualTo("TOKEN is not set: the run used this secret and did not store it; export it\nexit 254");
         assertThat(shell(test(VARIABLES).command(), Map.of())).contains("TOKEN").doesNotContain("--seed", "exit 0");
+    }
+
+    @Test
+    void aScriptNamesAllThatIsMissingAtOnce() throws Exception {
+        RecordedVariables two = new RecordedVariables(Map.of(), Set.of(), Set.of("TOKEN", "WEBHOOK_OF_TEST"));
+
+        assertThat(shell(ReplayScript.of(OldCommandParser.parse(test(two)), List.of()), Map.of()))
+                .contains("TOKEN is not set", "WEBHOOK_OF_TEST is not set")
+                .endsWith("exit 254");
+        assertThat(shell(
+                        ReplayScript.packed(two, List.of("run"), List.of("a.conf", "b.conf"), Map.of()),
+                        Map.of("FAULTLINE", "faultline", "TOKEN", "a")))
+                .contains("WEBHOOK_OF_TEST is not set", "a.conf is missing", "b.conf is missing")
+                .doesNotContain("TOKEN")
+                .endsWith("exit 254");
     }
 
     @Test

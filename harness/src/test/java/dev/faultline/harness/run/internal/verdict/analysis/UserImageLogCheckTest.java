@@ -7,6 +7,7 @@ import dev.faultline.checkers.verdict.Invalid;
 import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
+import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.internal.ExitTimes;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +48,28 @@ class UserImageLogCheckTest {
                 "\n" + (ORIGIN.plusSeconds(second).toEpochMilli() + "000\n").repeat(lines.split("~", -1).length));
         check = new UserImageLogCheck(folder, faults, ORIGIN, declared, behavior);
         return check.judge().verdict() instanceof Invalid;
+    }
+
+    /** The check gets no patterns of its own, as in {@code analyze}. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '§', textBlock = """
+        true  § lost https://hooks § never     § lost https://hooks.example.test/Lg4xQ9zK2m
+        true  § Lg4xQ9zK2m         § never     § lost https://hooks.example.test/Lg4xQ9zK2m
+        false § LOG_HOOK           § never     § lost https://hooks.example.test/Lg4xQ9zK2m
+        false § lost               § hooks     § lost https://hooks.example.test/Lg4xQ9zK2m
+        true  § lost               § LOG_HOOK  § lost https://hooks.example.test/Lg4xQ9zK2m
+        true  § lost               § never     § lost an order
+        """)
+    void the_declared_rules_apply_to_a_line_as_it_was_logged(boolean counts, String fatal, String ignore, String line)
+            throws IOException {
+        Secrets.addPrivate("LOG_HOOK", List.of("https://hooks.example.test/Lg4xQ9zK2m", "Lg4xQ9zK2m"));
+        counts(1, Secrets.mask(line));
+        LogRulesRecord.write(
+                new RunFolder(path),
+                new LogPatterns(List.of(Pattern.compile(fatal)), List.of(Pattern.compile(ignore))));
+
+        assertThat(counts(1, Secrets.mask(line))).isEqualTo(counts);
+        assertThat(path.resolve("log-rules.json")).content().doesNotContain("Lg4x");
     }
 
     @ParameterizedTest
