@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A stack that sends mail from its first moment on. The outside is two listeners of this test, on the engine's bridge. */
 @ExtendWith(Containers.class)
 class FenceIT {
-    /** NEEDS is what cannot do without the mail: the start, or an add. */
+    /** NEEDS is what cannot do without the mail: the start, or an add. The services wait until the migration's name is gone. */
     private static final String SERVER = """
         use IO::Socket::INET;
         $SIG{PIPE} = 'IGNORE';
@@ -37,7 +37,9 @@ class FenceIT {
             IO::Socket::INET->new(PeerAddr => "host.docker.internal:$ENV{MAIL}", Proto => 'udp')->send('sent');
             return IO::Socket::INET->new("host.docker.internal:$ENV{MAIL}");
         }
-        mail() or $ENV{NEEDS} ne 'start' or die "no mail server\\n";
+        mail() or $ENV{NEEDS} ne 'start' or @ARGV or die "no mail server\\n";
+        exit if $ARGV[0] eq 'once';
+        select undef, undef, undef, 0.1 while gethostbyname 'migration';
         sleep 1, mail() while @ARGV;
         my $server = IO::Socket::INET->new(LocalPort => 8000, Listen => 128, ReuseAddr => 1) or die $!;
         while (my $client = $server->accept) {
@@ -65,8 +67,9 @@ class FenceIT {
           environment: {MAIL: %d, SANDBOX: %d, NEEDS: "%s"}
           extra_hosts: ["host.docker.internal:host-gateway", "sandbox.example.test:host-gateway"]
         services:
-          web: {<<: *service, entrypoint: perl /shop.pl, ports: ["8000"]}
-          worker: {<<: *service, entrypoint: perl /shop.pl loop}
+          web: {<<: *service, entrypoint: perl /shop.pl, ports: ["8000"], depends_on: {migration: {condition: service_completed_successfully}}}
+          worker: {<<: *service, entrypoint: perl /shop.pl loop, dns_opt: [use-vc]}
+          migration: {<<: *service, entrypoint: perl /shop.pl once}
         """;
 
     private static final String SECTION = """
@@ -160,7 +163,7 @@ class FenceIT {
         assertThat(run.faults().faults()).hasSize(1);
         FenceReport fence = FenceFile.read(run.folder()).orElseThrow();
         assertThat(fence.fenced()).isTrue();
-        for (String container : new String[] {"web", "worker"}) {
+        for (String container : new String[] {"web", "worker", "migration"}) {
             assertThat(fence.blocked())
                     .filteredOn(blocked -> blocked.container().equals(container))
                     .extracting(Blocked::kind, Blocked::port)

@@ -52,6 +52,7 @@ class OutsideSettingTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         privileged: true                                  | privileged
+        runtime: nvidia                                   | privileged
         cap_add: [ALL]                                    | privileged
         post_start: [{command: ls, privileged: true}]     | privileged
         cap_add: [SYS_NICE, cap_sys_time, NET_ADMIN]      | SYS_TIME, NET_ADMIN

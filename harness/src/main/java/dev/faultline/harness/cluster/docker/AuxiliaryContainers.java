@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -35,7 +34,7 @@ final class AuxiliaryContainers {
     private final Function<String, InspectImageResponse> images;
     private final UnaryOperator<String> containerOf;
     private final BiFunction<String, CreateContainerCmd, String> factory;
-    private final Function<Neighbour, Optional<String>> fences;
+    private final Function<Neighbour, Optional<FenceHolder>> fences;
     private final String network;
     private final AddressAllocator addresses;
     private final Map<String, CreatedContainer> created = new ConcurrentHashMap<>();
@@ -43,8 +42,8 @@ final class AuxiliaryContainers {
     /** By neighbour, the container whose network it shares, if there is one. */
     private final Map<String, String> hosts = new ConcurrentHashMap<>();
 
-    /** The neighbours whose host has only a fence, and no proxy. */
-    private final Set<String> fenced = ConcurrentHashMap.newKeySet();
+    /** Those of the neighbours that have no such host. */
+    private final Map<String, FenceHolder> holders = new ConcurrentHashMap<>();
 
     /**
      * @param check the container's health check, if it has one
@@ -57,7 +56,7 @@ final class AuxiliaryContainers {
      * @param images inspects an image, and pulls it first if necessary
      * @param containerOf maps a neighbour's name to its container's name
      * @param factory creates a named container that is removed with the cluster, and returns its ID
-     * @param fences starts the container that fences a neighbour without a host, if the cluster has a fence
+     * @param fences creates the container that fences a neighbour without a host, if the cluster has a fence
      * @param network the name of the cluster's network
      */
     AuxiliaryContainers(
@@ -65,7 +64,7 @@ final class AuxiliaryContainers {
             Function<String, InspectImageResponse> images,
             UnaryOperator<String> containerOf,
             BiFunction<String, CreateContainerCmd, String> factory,
-            Function<Neighbour, Optional<String>> fences,
+            Function<Neighbour, Optional<FenceHolder>> fences,
             String network,
             AddressAllocator addresses) {
         this.client = client;
@@ -87,6 +86,7 @@ final class AuxiliaryContainers {
             CreatedContainer container = make(neighbour, cluster);
             created.put(neighbour.name(), container);
             client.startContainerCmd(container.id()).exec();
+            Optional.ofNullable(holders.get(neighbour.name())).ifPresent(holder -> holder.releaseAfter(container.id()));
             ContainerExec.postStart(client, container.id(), neighbour.name(), neighbour.postStart());
         } catch (DockerException e) {
             throw new ProviderException(neighbour.name() + " does not start: " + DockerErrorText.of(e), e);
@@ -100,10 +100,14 @@ final class AuxiliaryContainers {
         ContainerConfig shipped = Optional.ofNullable(image.getConfig()).orElseGet(ContainerConfig::new);
         Optional<GuestCheck> check = GuestCheck.takenFrom(command, shipped);
         HostConfig config = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
-        if (hosts.containsKey(neighbour.name()) && !fenced.contains(neighbour.name())) {
+        if (hosts.containsKey(neighbour.name())) {
             ReservedPortAndUserCheck.refuseUser(neighbour.name(), shipped, command);
+        } else {
+            Optional.ofNullable(holders.computeIfAbsent(
+                            neighbour.name(), name -> fences.apply(neighbour).orElse(null)))
+                    .ifPresent(FenceHolder::acquire);
         }
-        String host = hostOf(neighbour);
+        String host = hostOf(neighbour.name());
         if (host == null) {
             ContainerHostSettings.of(command, config.withNetworkMode(network), neighbour.name(), neighbour.host());
             command.withIpv4Address(addresses.ofNeighbour(neighbour.host().addressing()));
@@ -117,14 +121,10 @@ final class AuxiliaryContainers {
         return new CreatedContainer(id, check);
     }
 
-    private @Nullable String hostOf(Neighbour neighbour) {
-        if (!hosts.containsKey(neighbour.name())) {
-            fences.apply(neighbour).ifPresent(fence -> {
-                fenced.add(neighbour.name());
-                hosts.put(neighbour.name(), fence);
-            });
-        }
-        return hosts.get(neighbour.name());
+    /** The container whose network the neighbour shares; null if it has its own. */
+    private @Nullable String hostOf(String neighbour) {
+        FenceHolder holder = holders.get(neighbour);
+        return holder == null ? hosts.get(neighbour) : holder.id();
     }
 
     String id(String neighbour) {
@@ -133,7 +133,7 @@ final class AuxiliaryContainers {
 
     Optional<String> address(String name) {
         String id = started(name).id();
-        return exit(id).isPresent() ? Optional.empty() : addressOf(hosts.getOrDefault(name, id));
+        return exit(id).isPresent() ? Optional.empty() : addressOf(Objects.requireNonNullElse(hostOf(name), id));
     }
 
     private Optional<String> addressOf(String container) {

@@ -63,6 +63,7 @@ final class ClusterContainers {
     private final AddressAllocator addresses;
     private final EngineFiles files;
     private final Optional<OutsideAccess> outside;
+    private final boolean podman;
     private final HostAccess hostAccess;
     private final Optional<StackFence> fence;
 
@@ -99,7 +100,7 @@ final class ClusterContainers {
         this.guestImages = new GuestImages(client, prefix);
         this.outside = outside;
         this.hostAccess = new HostAccess(outside.orElse(OutsideAccess.UNFENCED));
-        boolean podman = outside.isPresent()
+        this.podman = outside.isPresent()
                 && String.valueOf(client.versionCmd().exec().getComponents()).contains("Podman");
         BridgeNetwork network =
                 BridgeNetwork.create(client, prefix, labels, hosts.apply("n1").addressing());
@@ -196,18 +197,20 @@ final class ClusterContainers {
         return hosts.apply(node);
     }
 
-    /** Starts a container that only holds a neighbour's network and its fence, and returns its ID; empty if there is no fence. */
-    private Optional<String> startFenceFor(Neighbour neighbour) {
+    /** Empty if there is no fence. */
+    private Optional<FenceHolder> createFenceHolder(Neighbour neighbour) {
         return fence.map(stack -> {
             HostSettings settings = neighbour.host();
             HostConfig config =
                     HostConfig.newHostConfig().withNetworkMode(prefix).withCapAdd(Capability.NET_ADMIN);
-            String id = start(
+            String id = make(
                     nameOf("fence-of-" + neighbour.name()),
                     onNetwork(config, neighbour.name(), settings, addresses.ofNeighbour(settings.addressing()))
                             .withEntrypoint("sleep", "infinity"));
-            stack.install(neighbour.name(), settings, command -> exec(id, Shell.PATIENCE, command));
-            return id;
+            return new FenceHolder(
+                    client,
+                    id,
+                    () -> stack.install(neighbour.name(), settings, command -> exec(id, Shell.PATIENCE, command)));
         });
     }
 
@@ -229,9 +232,14 @@ final class ClusterContainers {
 
     /** Creates a container that has the user's settings, unless they reach this machine without a grant. */
     private String makeForUser(String name, CreateContainerCmd command) {
-        List<HostAccess.Need> needs = hostAccess.missingFor(Objects.requireNonNull(command.getHostConfig()));
+        HostConfig config = Objects.requireNonNull(command.getHostConfig());
+        List<HostAccess.Need> needs = hostAccess.missingFor(config);
         if (!needs.isEmpty()) {
             throw new SettingException(OutsideAccess.KEY, "a container " + hostAccess.refusal(needs.get(0), needs));
+        }
+        String network = String.valueOf(config.getNetworkMode());
+        if (podman && network.startsWith("container:")) {
+            config.withUtSMode(network); // Docker passes on the host name with the network, but Podman does not.
         }
         return make(name, command);
     }
@@ -311,7 +319,7 @@ final class ClusterContainers {
 
     AuxiliaryContainers neighbours() {
         return new AuxiliaryContainers(
-                client, guestImages::of, this::nameOf, this::makeForUser, this::startFenceFor, prefix, addresses);
+                client, guestImages::of, this::nameOf, this::makeForUser, this::createFenceHolder, prefix, addresses);
     }
 
     Shell.Result exec(String container, Duration timeout, List<String> command) {

@@ -51,18 +51,21 @@ record FenceRules(Subnet subnet, String gateway, boolean resolvesOnHost, Outside
     }
 
     private boolean mayBeAsked(String server) {
-        if (!OutsideAccess.isAddress(server)) {
-            return false;
-        }
-        boolean inside = !server.equals(gateway) && subnet.overlaps(Subnet.parse(server + "/32"));
-        return inside
-                || (server.startsWith("127.") && !resolvesOnHost)
-                || outside.destinations().contains(new Destination(server, 53));
+        return isInside(server) || outside.destinations().contains(new Destination(server, 53));
+    }
+
+    /** Whether a name server at this address would be one of the cluster's containers. */
+    boolean isInside(String server) {
+        return OutsideAccess.isAddress(server)
+                && (server.startsWith("127.")
+                        ? !resolvesOnHost
+                        : !server.equals(gateway) && subnet.overlaps(Subnet.parse(server + "/32")));
     }
 
     /**
      * The input for {@code iptables-restore --noflush}. A connection that goes to a proxy is matched by its new address, because its
-     * packets still have their old interface here. Multicast serves the discovery of peers, and is not routed off the bridge.
+     * packets still have their old interface here. Multicast serves the discovery of peers, and is not routed off the bridge. Other
+     * interfaces and forwarded packets are those of containers that a privileged service runs itself.
      *
      * @param addresses those of the granted names
      */
@@ -71,11 +74,14 @@ record FenceRules(Subnet subnet, String gateway, boolean resolvesOnHost, Outside
         return """
             *nat
             -I %3$s -p udp --dport 53 -j REDIRECT --to-ports %4$d
+            -I OUTPUT -d %8$s -p tcp --dport 53 -j REDIRECT --to-ports %4$d
             COMMIT
             *filter
             :%1$s - [0:0]
             :%2$s - [0:0]
             -I OUTPUT -j %1$s
+            -I FORWARD -j %1$s
+            -A %1$s ! -o eth0 -j RETURN
             -A %1$s -p tcp ! --syn -j RETURN
             -A %1$s -d 127.0.0.0/8,224.0.0.0/4,255.255.255.255 -j RETURN
             -A %1$s -m conntrack --ctdir REPLY --ctstate ESTABLISHED,RELATED -j RETURN
@@ -84,7 +90,7 @@ record FenceRules(Subnet subnet, String gateway, boolean resolvesOnHost, Outside
             -A %2$s -p tcp -j REJECT --reject-with tcp-reset
             -A %2$s -j REJECT
             COMMIT
-            """.formatted(CHAIN, BLOCKED, query, DNS_PORT, exceptions(addresses), gateway, subnet);
+            """.formatted(CHAIN, BLOCKED, query, DNS_PORT, exceptions(addresses), gateway, subnet, NAME_SERVER);
     }
 
     private String exceptions(Map<String, List<String>> addresses) {

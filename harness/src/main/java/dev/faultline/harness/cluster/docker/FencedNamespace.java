@@ -9,10 +9,11 @@ import dev.faultline.harness.internal.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The fence in the network namespace of one of Faultline's containers, which a container of the user's shares. */
 final class FencedNamespace {
@@ -27,20 +28,20 @@ final class FencedNamespace {
      */
     private static final String INSTALL = """
             set -e
-            rules=$1 program=$2 && shift 2
+            rules=$1 program=$2 separator=$3 && shift 3
             restore() { printf %%s "$rules" | iptables-restore --noflush -w 5; }
             restore 2>/dev/null || { faultline-trial rules; restore; }
             iptables -w 5 %s 2>/dev/null || true
             "$(readlink -f "$(command -v iptables)")" ip6tables -w 5 -I OUTPUT ! -o lo -j REJECT 2>/dev/null || true
             perl -e "$program" serve %d %d "$@"
-            iptables-save -c -t filter
+            iptables-save -c -t filter && printf %%s "$separator" && cat /etc/resolv.conf
             """.formatted(FenceRules.LOGGING, FenceRules.DNS_PORT, FenceRules.LOG_GROUP);
 
     private static final String TAKE = """
             iptables-save -c -t filter && printf %%s "$2" || exit
             iptables -w 5 -Z %s
             perl -e "$1" take
-            printf %%s "$2" && cat /etc/hosts && printf %%s "$2" && cat /etc/resolv.conf
+            printf %%s "$2" && cat /etc/hosts
             """.formatted(FenceRules.BLOCKED);
 
     private final String container;
@@ -48,6 +49,10 @@ final class FencedNamespace {
     private final Map<String, List<String>> granted;
     private final String gateway;
     private final List<String> rules;
+    private final QueriedNames queried;
+
+    /** What is left to report once the container has stopped; null while it runs. */
+    private @Nullable Reading last;
 
     /** @param intact whether the rules are still as they were installed */
     record Reading(boolean intact, List<Blocked> blocked) {}
@@ -58,28 +63,38 @@ final class FencedNamespace {
      * @param container the name of the user's container in messages
      * @param shell runs a command in Faultline's container
      * @param granted the addresses of the granted names
+     * @param isOwn whether a name in lower case is that of a service
      * @throws ProviderException if the kernel refuses the rules
      */
     FencedNamespace(
             String container,
             Function<List<String>, Shell.Result> shell,
             FenceRules fence,
-            Map<String, List<String>> granted) {
+            Map<String, List<String>> granted,
+            Predicate<String> isOwn) {
         this.container = container;
         this.shell = shell;
         this.granted = granted;
         this.gateway = fence.gateway();
-        List<String> command =
-                new ArrayList<>(List.of("sh", "-c", INSTALL, "installing the fence", fence.script(granted), PROGRAM));
+        List<String> command = new ArrayList<>(
+                List.of("sh", "-c", INSTALL, "installing the fence", fence.script(granted), PROGRAM, SEPARATOR));
         granted.forEach((name, addresses) -> addresses.forEach(address -> command.add(name + "=" + address)));
         Shell.Result result = shell.apply(command);
         if (!result.ok()) {
-            throw new ProviderException(
-                    container + " cannot be fenced in, and runs without a fence only with outside: all; the command "
-                            + result.summary(Shell.PATIENCE),
-                    null);
+            throw refusal("the command " + result.summary(Shell.PATIENCE));
         }
-        this.rules = ownRules(result.out());
+        String[] parts = result.out().split(SEPARATOR, -1);
+        if (fence.resolvesOnHost() && parts[1].lines().noneMatch(("nameserver " + gateway)::equals)) {
+            throw refusal(
+                    "this Podman would no longer resolve the services, so it needs netavark and version 4.4 or newer");
+        }
+        this.rules = ownRules(parts[0]);
+        this.queried = QueriedNames.of(parts[1], isOwn.or(granted::containsKey));
+    }
+
+    private ProviderException refusal(String why) {
+        return new ProviderException(
+                container + " cannot be fenced in, and runs without a fence only with outside: all; " + why, null);
     }
 
     String container() {
@@ -87,39 +102,55 @@ final class FencedNamespace {
     }
 
     /** What was blocked since the last call. */
-    Reading take() {
+    synchronized Reading take() {
+        Reading kept = last;
+        if (kept == null) {
+            return read();
+        }
+        last = new Reading(kept.intact(), List.of());
+        return kept;
+    }
+
+    /** Keeps what {@link #take} will need after the container has stopped. */
+    synchronized void readForTheLastTime() {
+        last = read();
+    }
+
+    private Reading read() {
         String[] parts = shell.apply(List.of("sh", "-c", TAKE, "reading the fence", PROGRAM, SEPARATOR))
                 .orThrow()
                 .split(SEPARATOR, -1);
         Map<String, String> names = names(parts[2]);
-        List<String> domains = searchDomains(parts[3]);
         List<Blocked> blocked = new ArrayList<>();
-        long unnamed = REJECTED.matcher(parts[0])
-                .results()
-                .mapToLong(rule -> Long.parseLong(rule.group(1)))
-                .sum();
+        List<Blocked> lookups = new ArrayList<>();
         for (String line : parts[1].lines().toList()) {
             String[] words = line.split(" ", -1);
             Kind kind = Kind.valueOf(words[0]);
-            String host =
-                    kind == Kind.LOOKUP ? withoutDomain(words[1], domains) : names.getOrDefault(words[1], words[1]);
-            blocked.add(new Blocked(container, kind, host, Integer.parseInt(words[2]), Long.parseLong(words[3])));
-            unnamed = kind == Kind.LOOKUP ? unnamed : 0;
+            String host = kind == Kind.LOOKUP ? words[1] : names.getOrDefault(words[1], words[1]);
+            Blocked attempts = new Blocked(container, kind, host, Integer.parseInt(words[2]), Long.parseLong(words[3]));
+            (kind == Kind.LOOKUP ? lookups : blocked).add(attempts);
         }
-        if (unnamed > 0) {
-            blocked.add(new Blocked(container, Kind.CONNECTION, "", 0, unnamed));
+        long rejected = REJECTED.matcher(parts[0])
+                .results()
+                .mapToLong(rule -> Long.parseLong(rule.group(1)))
+                .sum();
+        if (blocked.isEmpty() && rejected > 0) {
+            blocked.add(new Blocked(container, Kind.CONNECTION, "", 0, rejected));
         }
+        blocked.addAll(queried.asMeant(lookups));
         return new Reading(ownRules(parts[0]).equals(rules), blocked);
     }
 
-    /** The fence's rules and the first one of OUTPUT. A service with NET_ADMIN may add its own after that. */
+    /** The fence's rules and the first ones of OUTPUT and FORWARD. A service with NET_ADMIN may add its own after those. */
     private static List<String> ownRules(String saved) {
         List<String> all = saved.lines()
                 .filter(line -> line.startsWith("["))
                 .map(line -> line.substring(line.indexOf(' ') + 1))
                 .toList();
         List<String> own = new ArrayList<>();
-        all.stream().filter(rule -> rule.startsWith("-A OUTPUT ")).findFirst().ifPresent(own::add);
+        for (String chain : List.of("-A OUTPUT ", "-A FORWARD ")) {
+            all.stream().filter(rule -> rule.startsWith(chain)).findFirst().ifPresent(own::add);
+        }
         all.stream()
                 .filter(rule ->
                         rule.startsWith("-A " + FenceRules.CHAIN) || rule.startsWith("-A " + FenceRules.BLOCKED))
@@ -138,23 +169,5 @@ final class FencedNamespace {
                 .filter(words -> words.length > 1)
                 .forEach(words -> names.putIfAbsent(words[0], words[1]));
         return names;
-    }
-
-    private static List<String> searchDomains(String resolvConf) {
-        return resolvConf
-                .lines()
-                .filter(line -> line.startsWith("search "))
-                .flatMap(line -> Pattern.compile("\\s+").splitAsStream(line).skip(1))
-                .map(domain -> "." + domain.toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""))
-                .toList();
-    }
-
-    /** A resolver tries each name that fails with its search domains too. */
-    private static String withoutDomain(String name, List<String> domains) {
-        return domains.stream()
-                .filter(name.toLowerCase(Locale.ROOT)::endsWith)
-                .map(domain -> name.substring(0, name.length() - domain.length()))
-                .findFirst()
-                .orElse(name);
     }
 }

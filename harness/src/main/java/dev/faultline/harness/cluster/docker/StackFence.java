@@ -10,12 +10,15 @@ import dev.faultline.harness.cluster.internal.FenceReport.Blocked;
 import dev.faultline.harness.cluster.internal.OutsideAccess.Destination;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Keeps the containers of a cluster from reaching anything but each other. Each shares the network namespace of one of Faultline's
@@ -27,6 +30,7 @@ final class StackFence {
     private final FenceRules rules;
     private final BiFunction<HostSettings, List<String>, String> unfencedShell;
     private final List<FencedNamespace> namespaces = new CopyOnWriteArrayList<>();
+    private final Set<String> ownNames = ConcurrentHashMap.newKeySet();
 
     /** The addresses of the granted names, by the settings that decide a lookup. */
     private final Map<List<List<String>>, Map<String, List<String>>> lookups = new ConcurrentHashMap<>();
@@ -47,10 +51,14 @@ final class StackFence {
      *
      * @param name that of the user's container which will share it
      */
-    void install(String name, HostSettings wanted, Function<List<String>, Shell.Result> shell) {
+    FencedNamespace install(String name, HostSettings wanted, Function<List<String>, Shell.Result> shell) {
         Map<String, List<String>> granted = lookups.computeIfAbsent(
                 List.of(wanted.hosts(), wanted.dns(), wanted.dnsSearch()), any -> lookUpGrantedNames(wanted));
-        namespaces.add(new FencedNamespace(name, shell, rules, granted));
+        Stream.concat(Stream.of(name, wanted.hostname()), wanted.aliases().stream())
+                .forEach(own -> ownNames.add(own.toLowerCase(Locale.ROOT)));
+        FencedNamespace namespace = new FencedNamespace(name, shell, rules, granted, ownNames::contains);
+        namespaces.add(namespace);
+        return namespace;
     }
 
     /** A container looks them up, because its hosts file and its engine know names that this machine does not. */
@@ -71,8 +79,11 @@ final class StackFence {
             entries.add(HOST_GATEWAY + ":" + HOST_GATEWAY);
             addresses.put(HOST_GATEWAY, new ArrayList<>(List.of(rules.gateway())));
         }
+        // A name server of the stack does not run yet.
+        List<String> servers =
+                host.dns().stream().filter(server -> !rules.isInside(server)).toList();
         HostSettings nameless =
-                new HostSettings("", List.of(), entries, host.dns(), host.dnsSearch(), List.of(), Map.of());
+                new HostSettings("", List.of(), entries, servers, host.dnsSearch(), List.of(), Map.of());
         unfencedShell
                 .apply(nameless, command)
                 .lines()

@@ -54,6 +54,12 @@ public final class HostAccess {
     private static final Set<String> HARMLESS_DEVICES =
             Set.of("/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom");
 
+    /** Others may add devices, or have a network stack of their own. */
+    private static final Set<String> PLAIN_RUNTIMES = Set.of("", "runc", "crun", "io.containerd.runc.v2");
+
+    /** Where sockets and devices usually are. */
+    private static final List<String> RUNTIME_DIRECTORIES = List.of("/run", "/var/run", "/dev");
+
     private final OutsideAccess outside;
     private final List<Path> grantedPaths;
 
@@ -115,6 +121,9 @@ public final class HostAccess {
                 .anyMatch(asked -> asked != null && !asked.isEmpty())) {
             needs.add(new Need(OutsideAccess.PRIVILEGED, "asks for a class of devices"));
         }
+        if (container.getRuntime() != null && !PLAIN_RUNTIMES.contains(container.getRuntime())) {
+            needs.add(new Need(OutsideAccess.PRIVILEGED, "uses the runtime " + container.getRuntime()));
+        }
         for (Capability capability : each(container.getCapAdd()).toList()) {
             if (capability == Capability.ALL) {
                 needs.add(new Need(OutsideAccess.PRIVILEGED, "has all capabilities"));
@@ -165,7 +174,11 @@ public final class HostAccess {
 
                 @Override
                 public FileVisitResult visitFileFailed(Path file, IOException failure) {
-                    return FileVisitResult.CONTINUE;
+                    // The container's root may read what this user cannot, and the engine may be another machine.
+                    if (RUNTIME_DIRECTORIES.stream().anyMatch(file::startsWith) && !isAllowed(file)) {
+                        found.add(file);
+                    }
+                    return found.isEmpty() ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
                 }
 
                 @Override

@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.internal.FenceReport;
 import dev.faultline.harness.cluster.internal.FenceReport.Blocked;
 import dev.faultline.harness.cluster.internal.FenceReport.Kind;
 import dev.faultline.harness.cluster.internal.OutsideAccess;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,15 +24,31 @@ public record FenceSentences(FenceReport report) {
         return all.isEmpty() ? Optional.empty() : Optional.of("the fence blocked " + named + rest);
     }
 
-    /** The setting that would let the named attempts pass, as a clause. */
+    /** What the user can do about the named attempts, as a clause. */
     public Optional<String> remedy() {
-        List<String> grants = report.blocked().stream()
-                .limit(NAMED_MAX)
-                .flatMap(attempts -> grant(attempts).stream())
-                .toList();
-        String line = OutsideAccess.line(
-                Stream.concat(report.granted().stream(), grants.stream()).toList());
-        return grants.isEmpty() ? Optional.empty() : Optional.of("to allow that traffic, set " + line);
+        List<Blocked> named = report.blocked().stream().limit(NAMED_MAX).toList();
+        List<String> clauses = named.stream()
+                .filter(this::isGrantedName)
+                .map(lookup -> lookup.host() + " is granted, but had no IPv4 address when the stack started")
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
+        lineThatGrants(named).ifPresent(line -> clauses.add("to allow that traffic, set " + line));
+        return clauses.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", clauses));
+    }
+
+    /** The setting with today's grants and those for these attempts; empty if there are none to add. */
+    public Optional<String> lineThatGrants(List<Blocked> attempts) {
+        List<String> added =
+                attempts.stream().flatMap(each -> grant(each).stream()).toList();
+        return added.isEmpty()
+                ? Optional.empty()
+                : Optional.of(OutsideAccess.line(
+                        Stream.concat(report.granted().stream(), added.stream()).toList()));
+    }
+
+    private boolean isGrantedName(Blocked attempts) {
+        String prefix = attempts.host().toLowerCase(Locale.ROOT) + ":";
+        return attempts.kind() == Kind.LOOKUP && report.granted().stream().anyMatch(grant -> grant.startsWith(prefix));
     }
 
     /** That there was no fence, or what it could not do; empty if it held. */
@@ -54,10 +71,11 @@ public record FenceSentences(FenceReport report) {
                 Locale.ROOT, "%,d %s from %s to %s", attempts.count(), noun, attempts.container(), destination);
     }
 
-    /** The entry of {@code outside} that allows these attempts. A lookup does not show the port. */
-    public static Optional<String> grant(Blocked attempts) {
+    /** The entry of {@code outside} that allows these attempts. A lookup does not show the port, and no entry allows a record of a service. */
+    private Optional<String> grant(Blocked attempts) {
         if (attempts.kind() == Kind.LOOKUP) {
-            return Optional.of(attempts.host() + ":PORT");
+            return Optional.of(attempts.host() + ":PORT")
+                    .filter(entry -> !entry.startsWith("_") && !isGrantedName(attempts));
         }
         return attempts.port() == 0 ? Optional.empty() : Optional.of(attempts.host() + ":" + attempts.port());
     }

@@ -149,12 +149,12 @@ public final class Symptoms {
         if (verdict.kind() == VerdictKind.VALID) {
             return List.of();
         }
-        // A busy machine is listed beside other causes, and never changes a verdict itself.
+        // A busy machine and the fence are listed beside other causes, and never change a verdict themselves.
         List<String> named = verdict.kind() == VerdictKind.INVALID
                 ? of(verdict)
                 : verdict.causes().stream()
                         .map(Symptoms::ofCause)
-                        .filter(code -> !code.equals("cpu-starved"))
+                        .filter(code -> !code.equals("cpu-starved") && !code.equals("outside-blocked"))
                         .distinct()
                         .toList();
         return named.isEmpty() ? List.of(folded(verdict.sentence())) : named;

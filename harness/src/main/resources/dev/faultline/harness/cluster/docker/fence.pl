@@ -1,7 +1,7 @@
 # Names what the fence of this network namespace blocks, and answers the lookups that the engine's name server passes on. It needs only
 # perl-base.
 #   perl fence.pl serve PORT GROUP [NAME=ADDRESS]...
-#       Goes to the background once it listens on that UDP port and to that NFLOG group. Only the listed names exist.
+#       Goes to the background once it listens on that port and to that NFLOG group. Only the listed names exist.
 #   perl fence.pl take
 #       Prints "KIND HOST PORT COUNT" for each destination since the last call. KIND is CONNECTION, PACKET or LOOKUP.
 use strict;
@@ -9,8 +9,10 @@ use warnings;
 use POSIX qw(setsid);
 use Socket qw(:DEFAULT MSG_DONTWAIT);
 
-my $CONTROL = pack_sockaddr_un('/run/faultline/fence.sock');
+my $CONTROL_PATH = '/run/faultline/fence.sock';
+my $CONTROL = pack_sockaddr_un($CONTROL_PATH);
 my $DESTINATIONS_MAX = 200;
+my ($A, $AAAA) = (1, 28);
 my (%addresses, %counts);
 
 sub count {
@@ -30,11 +32,24 @@ sub answer {
     return if length $query < $at + 5;
     my $name = join('.', @labels) =~ s/[^A-Za-z0-9_.-]/?/gr;
     my $known = $addresses{lc $name};
-    count("LOOKUP $name 0") if !$known && @labels;
-    my $wants_address = unpack('n', substr $query, $at + 1, 2) == 1;
-    my @records = map { pack 'nnnNn/a*', 0xC00C, 1, 1, 60, inet_aton($_) } @{$known && $wants_address ? $known : []};
+    my $type = unpack 'n', substr $query, $at + 1, 2;
+    # No service has an IPv6 address, so resolvers go on to ask for one under each search domain.
+    count("LOOKUP $name 0") if !$known && @labels && $type != $AAAA;
+    my @records = map { pack 'nnnNn/a*', 0xC00C, $A, 1, 60, inet_aton($_) } @{$known && $type == $A ? $known : []};
     my $flags = $known ? 0x8580 : 0x8583;    # an authoritative reply, with NOERROR or NXDOMAIN
     return join '', pack('a2n5', $query, $flags, 1, scalar @records, 0, 0), substr($query, 12, $at - 7), @records;
+}
+
+sub answer_over_tcp {
+    my ($server) = @_;
+    accept(my $caller, $server) or return;
+    setsockopt($caller, SOL_SOCKET, SO_RCVTIMEO, pack 'l!l!', 1, 0);
+    if (read($caller, my $size, 2)) {
+        read $caller, my $query, unpack('n', $size) // 0;
+        print {$caller} pack 'n/a*', answer($query) // '';
+    }
+    close $caller;
+    return;
 }
 
 sub count_packet {
@@ -103,6 +118,9 @@ sub serve {
     }
     socket(my $resolver, PF_INET, SOCK_DGRAM, 0) or die "socket: $!\n";
     bind($resolver, pack_sockaddr_in($port, INADDR_ANY)) or die "port $port: $!\n";
+    socket(my $streams, PF_INET, SOCK_STREAM, 0) or die "socket: $!\n";
+    bind($streams, pack_sockaddr_in($port, INADDR_LOOPBACK)) && listen($streams, SOMAXCONN) || die "port $port: $!\n";
+    unlink $CONTROL_PATH;    # from an earlier start of this container
     socket(my $control, PF_UNIX, SOCK_STREAM, 0) or die "socket: $!\n";
     bind($control, $CONTROL) && listen($control, SOMAXCONN) || die "fence.sock: $!\n";
     my $log = open_log($group);
@@ -111,7 +129,7 @@ sub serve {
     detach();
     while (1) {
         my $readable = '';
-        vec($readable, fileno $_, 1) = 1 for grep { $_ } $resolver, $control, $log;
+        vec($readable, fileno $_, 1) = 1 for grep { $_ } $resolver, $streams, $control, $log;
         select($readable, undef, undef, undef) > 0 or next;
         read_log($log) if $log && vec $readable, fileno $log, 1;
         if (vec $readable, fileno $resolver, 1) {
@@ -119,6 +137,7 @@ sub serve {
             my $reply = $caller && answer($query);
             send $resolver, $reply, 0, $caller if $reply;
         }
+        answer_over_tcp($streams) if vec $readable, fileno $streams, 1;
         report($control, $log) if vec $readable, fileno $control, 1;
     }
     return;

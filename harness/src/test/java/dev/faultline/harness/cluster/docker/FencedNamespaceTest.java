@@ -1,5 +1,6 @@
 package dev.faultline.harness.cluster.docker;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +12,10 @@ import dev.faultline.harness.cluster.internal.OutsideAccess;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FencedNamespaceTest {
     private static final String RULES = """
@@ -30,12 +34,54 @@ class FencedNamespaceTest {
                 new OutsideAccess(List.of("192.0.2.9:53")));
     }
 
+    private static FencedNamespace namespace(String resolvConf, String rules, String counted) {
+        Iterator<String> outputs = Stream.of(
+                        List.of(RULES, resolvConf), List.of(rules, counted, "172.17.0.1\thost.docker.internal\n"))
+                .map(parts -> String.join("--faultline--\n", parts))
+                .iterator();
+        return new FencedNamespace(
+                "web",
+                command -> new Shell.Result(0, outputs.next(), ""),
+                rules(false),
+                Map.of("api.example.test", List.of("192.0.2.7")),
+                "db"::equals);
+    }
+
     private static FencedNamespace.Reading reading(String rules, String counted) {
-        String output = String.join(
-                "--faultline--\n", rules, counted, "172.17.0.1\thost.docker.internal\n", "search corp.example.test\n");
-        Iterator<String> outputs = List.of(RULES, output).iterator();
-        return new FencedNamespace("web", command -> new Shell.Result(0, outputs.next(), ""), rules(false), Map.of())
-                .take();
+        return namespace("", rules, counted).take();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0 | hooks.test hooks.test.corp.test              | hooks.test hooks.test
+        0 | smtp.corp.test smtp.corp.test.corp.test      | smtp.corp.test smtp.corp.test
+        0 | db.corp.test                                 | db.corp.test
+        5 | db.corp.test api.example.test.corp.test      | ''
+        0 | _grpc_config.db _grpc_config.db.corp.test    | ''
+        0 | _grpc_config.api.example.test                | ''
+        0 | _mongodb._tcp.cluster.test                   | _mongodb._tcp.cluster.test
+        """)
+    void a_lookup_is_named_as_the_program_meant_it(int ndots, String queried, String meant) {
+        String counted = Stream.of(queried.split(" "))
+                .map(name -> "LOOKUP " + name + " 0 1\n")
+                .collect(joining());
+        String resolvConf = "search corp.test\noptions edns0 ndots:" + ndots + "\n";
+
+        List<Blocked> blocked = namespace(resolvConf, RULES.replace("[7:", "[0:"), counted)
+                .take()
+                .blocked();
+
+        assertThat(blocked.stream().map(Blocked::host).collect(joining(" "))).isEqualTo(meant);
+    }
+
+    @Test
+    void what_a_stopped_container_had_blocked_is_reported_once() {
+        FencedNamespace namespace = namespace("", RULES, "CONNECTION 192.0.2.8 25 7\n");
+
+        namespace.readForTheLastTime();
+
+        assertThat(namespace.take().blocked()).hasSize(1);
+        assertThat(namespace.take().blocked()).isEmpty();
     }
 
     @Test
@@ -43,12 +89,12 @@ class FencedNamespaceTest {
         String counted = """
             CONNECTION 10.213.0.1 25 3
             CONNECTION 172.17.0.1 25 4
-            LOOKUP hooks.example.test.corp.example.test 0 2
+            CONNECTION 192.0.2.7 80 2
             """;
 
         assertThat(reading(RULES, counted).blocked())
                 .map(Blocked::host)
-                .containsExactly("host-gateway", "host.docker.internal", "hooks.example.test");
+                .containsExactly("host-gateway", "host.docker.internal", "api.example.test");
     }
 
     @Test
@@ -66,7 +112,11 @@ class FencedNamespaceTest {
     @Test
     void a_container_that_cannot_be_fenced_does_not_start() {
         assertThatThrownBy(() -> new FencedNamespace(
-                        "web", command -> new Shell.Result(2, "", "no target REJECT"), rules(false), Map.of()))
+                        "web",
+                        command -> new Shell.Result(2, "", "no target REJECT"),
+                        rules(false),
+                        Map.of(),
+                        name -> false))
                 .hasMessageContainingAll("web cannot be fenced", "outside: all", "no target REJECT");
     }
 

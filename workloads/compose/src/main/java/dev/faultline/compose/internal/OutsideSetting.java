@@ -61,6 +61,7 @@ public final class OutsideSetting {
         HostConfig config =
                 HostConfig.newHostConfig().withMounts(service.mounts().fixed());
         Privileges.ofHost(service.at()).accept(config);
+        service.at().get("runtime", Setting::text).ifPresent(config::withRuntime);
         boolean hasPrivilegedHook = service.at().get("post_start", Setting::items).orElse(List.of()).stream()
                 .anyMatch(hook -> hook.get("privileged", Setting::yes).orElse(false));
         return hasPrivilegedHook ? config.withPrivileged(true) : config;

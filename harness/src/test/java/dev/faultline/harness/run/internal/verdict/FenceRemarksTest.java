@@ -64,6 +64,15 @@ class FenceRemarksTest {
     }
 
     @Test
+    void a_granted_name_without_an_address_is_not_suggested_again() throws IOException {
+        FenceReport report = new FenceReport(
+                true, null, List.of("api.test:443"), List.of(new Blocked("web", Kind.LOOKUP, "api.test", 0, 1)));
+
+        assertThat(with(report).verdict(directory).story())
+                .contains("api.test is granted, but had no IPv4 address when the stack started");
+    }
+
+    @Test
     void a_run_without_a_fence_says_so() throws IOException {
         assertThat(with(FenceReport.opened()).verdict(directory).story())
                 .contains("the stack was not fenced: the setting outside is all");

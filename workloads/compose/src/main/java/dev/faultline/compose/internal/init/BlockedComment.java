@@ -2,13 +2,11 @@ package dev.faultline.compose.internal.init;
 
 import dev.faultline.harness.cluster.internal.FenceReport;
 import dev.faultline.harness.cluster.internal.FenceReport.Blocked;
-import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.store.internal.FenceSentences;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The comment by which {@code init} lists what the fence blocked. It grants nothing. */
 public final class BlockedComment {
@@ -29,15 +27,15 @@ public final class BlockedComment {
                 .limit(LISTED_MAX)
                 .map(entry -> entry.getKey().times(entry.getValue()))
                 .toList();
-        List<String> grants = Stream.concat(
-                        starts.get(0).granted().stream(),
-                        listed.stream().flatMap(blocked -> FenceSentences.grant(blocked).stream()))
-                .toList();
+        String remedy = new FenceSentences(starts.get(0))
+                .lineThatGrants(listed)
+                .map(line -> "  # If the stack needs one of these, add a mock as a service, or grant it:\n  # " + line
+                        + "\n")
+                .orElse("");
         return listed.stream()
                         .map(blocked -> "  # Blocked: " + FenceSentences.phrase(blocked) + ".\n")
                         .collect(Collectors.joining())
                 + (counts.size() > LISTED_MAX ? "  # Blocked: " + (counts.size() - LISTED_MAX) + " more.\n" : "")
-                + "  # If the stack needs one of these, add a mock as a service, or grant it:\n"
-                + "  # " + OutsideAccess.line(grants) + "\n";
+                + remedy;
     }
 }
