@@ -2,20 +2,13 @@ package dev.faultline.harness.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.faultline.harness.internal.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclEntryFlag;
-import java.nio.file.attribute.AclEntryPermission;
-import java.nio.file.attribute.AclEntryType;
-import java.nio.file.attribute.AclFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * A directory for what only this user may read. It is outside the project and the results, so that no build context,
@@ -67,7 +60,7 @@ public final class PrivateDirectory {
         String name = String.valueOf(real.getFileName()).replaceAll("[^\\w.-]", "_");
         byte[] digest = Digests.sha256().digest(real.toString().getBytes(UTF_8));
         return directory(name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX)) + "-"
-                        + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES));
+                + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES));
     }
 
     public Path path() {
@@ -78,7 +71,7 @@ public final class PrivateDirectory {
     public Path create() throws IOException {
         Files.createDirectories(path);
         for (Path each = path; each != null && each.startsWith(root); each = each.getParent()) {
-            restrict(each, "rwx------", Set.of(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT));
+            PrivateFiles.restrict(each);
         }
         return path;
     }
@@ -93,7 +86,9 @@ public final class PrivateDirectory {
             create();
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "XDG_STATE_HOME: cannot create " + path + "; set it to a directory outside the project that you can write to", e);
+                    "XDG_STATE_HOME: cannot create " + path
+                            + "; set it to a directory outside the project that you can write to",
+                    e);
         }
     }
 
@@ -103,34 +98,17 @@ public final class PrivateDirectory {
      * @throws FileAlreadyExistsException if the name is taken
      */
     public Path newFile(String name) throws IOException {
-        Path file = Files.createFile(create().resolve(name));
-        restrict(file, "rw-------", Set.of());
-        return file;
+        return PrivateFiles.create(create().resolve(name));
     }
 
     /** Like {@link #newFile}, but an existing file keeps its content. */
     public Path file(String name) throws IOException {
         Path file = create().resolve(name);
         try {
-            Files.createFile(file);
+            PrivateFiles.create(file);
         } catch (FileAlreadyExistsException exists) {
-            // Only its mode may need a change.
+            PrivateFiles.restrict(file);
         }
-        restrict(file, "rw-------", Set.of());
         return file;
-    }
-
-    private static void restrict(Path path, String mode, Set<AclEntryFlag> inheritance) throws IOException {
-        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
-            return;
-        }
-        AclFileAttributeView access = Files.getFileAttributeView(path, AclFileAttributeView.class);
-        access.setAcl(List.of(AclEntry.newBuilder()
-                .setType(AclEntryType.ALLOW)
-                .setPrincipal(access.getOwner())
-                .setPermissions(AclEntryPermission.values())
-                .setFlags(inheritance)
-                .build()));
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
@@ -14,9 +15,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Files that only their owner can read: by their mode, or on Windows by their access control list. */
+/** Files and directories that only their owner can read: by their mode, or on Windows by their access control list. */
 public final class PrivateFiles {
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> FILE_MODE = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> DIRECTORY_MODE = PosixFilePermissions.fromString("rwx------");
+    private static final Set<AclEntryFlag> INHERITED =
+            Set.of(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT);
 
     private PrivateFiles() {}
 
@@ -27,15 +31,17 @@ public final class PrivateFiles {
      */
     public static Path create(Path file) throws IOException {
         if (hasModes(file)) {
-            return Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+            return Files.createFile(file, PosixFilePermissions.asFileAttribute(FILE_MODE));
         }
         restrict(Files.createFile(file));
         return file;
     }
 
-    static void restrict(Path file) throws IOException {
+    /** Makes a file or a directory private that exists already. */
+    public static void restrict(Path file) throws IOException {
+        boolean isDirectory = Files.isDirectory(file);
         if (hasModes(file)) {
-            Files.setPosixFilePermissions(file, OWNER_ONLY);
+            Files.setPosixFilePermissions(file, isDirectory ? DIRECTORY_MODE : FILE_MODE);
             return;
         }
         AclFileAttributeView access = accessList(file);
@@ -46,6 +52,7 @@ public final class PrivateFiles {
                 .setType(AclEntryType.ALLOW)
                 .setPrincipal(access.getOwner())
                 .setPermissions(AclEntryPermission.values())
+                .setFlags(isDirectory ? INHERITED : Set.of())
                 .build()));
     }
 

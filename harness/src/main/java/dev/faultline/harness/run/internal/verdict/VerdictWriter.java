@@ -10,7 +10,8 @@ import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.internal.DamagedFileException;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.report.stored.PostFaultErrorFinder;
 import dev.faultline.harness.run.internal.verdict.analysis.CounterexampleRefiner;
 import dev.faultline.harness.run.internal.verdict.analysis.ReplayScript;
@@ -90,9 +91,9 @@ public final class VerdictWriter {
         RunFolder folder = run.folder();
         Json.write(folder.metrics(), unlessFailing(run::metrics, MetricsRecord.none()));
         run.recovery().ifPresent(samples -> samples.write(folder));
-        TextFiles.write(folder.results(), ResultsEdn.print(verdict) + "\n");
+        SafeFiles.write(folder.results(), ResultsEdn.print(verdict) + "\n");
         if (!ReplayScript.isPacked(folder)) {
-            TextFiles.write(
+            SafeFiles.write(
                     folder.replay(),
                     ReplayScript.of(
                             LaunchRecord.read(folder, run.test()),
@@ -162,7 +163,7 @@ public final class VerdictWriter {
     private static <T> T unlessFailing(Supplier<T> part, T otherwise) {
         try {
             return part.get();
-        } catch (DamagedFileException e) {
+        } catch (DamagedFileException | WriteFailedException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
             LOG.error("a part of the results is missing", e);

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.store.CauseGroup;
 import dev.faultline.harness.store.ClaimRecord.State;
@@ -135,7 +135,7 @@ class ClaimTest {
 
     @Test
     void a_damaged_file_is_still_wrong_input() {
-        run.file(folder -> TextFiles.write(directory.resolve("failed-starts.json"), "{"));
+        run.file(folder -> SafeFiles.write(directory.resolve("failed-starts.json"), "{"));
 
         assertThatIllegalArgumentException().isThrownBy(this::codes).withMessageContaining("failed-starts.json");
     }

@@ -21,7 +21,7 @@ import dev.faultline.harness.cluster.Topology.Group;
 import dev.faultline.harness.fault.StagedCluster;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Generators;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
@@ -213,7 +213,7 @@ final class EditedRun {
     }
 
     EditedRun lines(Function<RunFolder, Path> file, Object... records) {
-        return file(folder -> TextFiles.write(
+        return file(folder -> SafeFiles.write(
                 file.apply(folder),
                 Stream.of(records).map(line -> JSON.valueToTree(line) + "\n").collect(Collectors.joining())));
     }

@@ -3,7 +3,7 @@ package dev.faultline.harness.run.internal.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.fault.KnownFaults;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.internal.FailedStarts;
@@ -91,7 +91,7 @@ class FailedStartRuleTest {
                 .faults(new KnownFaults().add("disk:trap-eio", "n1", 3000, 6000))
                 .down(3000, servesAt)
                 .file(failed("n1", List.of("n1"), false)::write)
-                .file(folder -> TextFiles.write(
+                .file(folder -> SafeFiles.write(
                         folder.faults(),
                         contentOf(folder.faults().toFile())
                                 .replaceFirst("\"measurements\" ?: ?\\{", "$0\"" + measured + "\": 7")))

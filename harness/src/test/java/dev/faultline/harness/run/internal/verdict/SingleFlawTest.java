@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.harness.client.TakesOperations;
 import dev.faultline.harness.client.UnreadableData;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.run.Recorded;
 import dev.faultline.harness.run.fault.KnownFaults;
 import dev.faultline.harness.run.internal.backup.BackupRecord;
@@ -192,7 +192,7 @@ class SingleFlawTest {
                         "a lost file",
                         "unknown incomplete-run no-log",
                         run -> run.file(
-                                folder -> TextFiles.write(folder.logs("n2").resolve("db.log"), ""))),
+                                folder -> SafeFiles.write(folder.logs("n2").resolve("db.log"), ""))),
                 row(
                         "a check without a result",
                         "unknown check-unanswered",
