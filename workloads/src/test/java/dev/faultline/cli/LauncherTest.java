@@ -155,7 +155,7 @@ class LauncherTest {
         Files.createFile(checkout.top().resolve("no-docker"));
         assertThat(said(checkout.start(own(checkout), "test", "--required"))).startsWith("254 ");
         assertThat(said(checkout.start(own(checkout), "test"))).startsWith("0 ").contains("will be skipped");
-        assertThat(checkout.steps()).last().asString().contains(" verify ", " -Dfaultline.docker= ");
+        assertThat(checkout.steps()).last().asString().contains(" verify ", " -Dfaultline.docker=optional ");
     }
 
     @ParameterizedTest

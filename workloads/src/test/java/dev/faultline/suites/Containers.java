@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.run.Console;
+import dev.faultline.docker.internal.ProvisioningProgress;
 import dev.faultline.nodeimage.provision.Images;
 import dev.faultline.nodeimage.provision.Provisioner;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** For suites that need a Docker engine: skipped with one loud line without one, failed under -Dfaultline.docker=required. */
 final class Containers implements BeforeAllCallback {
     private static final AtomicBoolean SAID = new AtomicBoolean();
+    private static boolean provisioned;
 
     /** An image that has etcd, among other things: that of nodes. */
     static String imageWithEtcd() {
@@ -30,9 +32,20 @@ final class Containers implements BeforeAllCallback {
                 .orElseThrow();
     }
 
+    /** Plain Maven has not run {@code provision}, and a run does not install the tool that builds the base image. */
+    private static synchronized void provisionOnce() {
+        if (!provisioned) {
+            Provisioner.ofThisMachine()
+                    .settingUpMachine()
+                    .provision(new ProvisioningProgress(new Console(System.out, false)));
+            provisioned = true;
+        }
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
         if (Provisioner.ofThisMachine().engineAnswers()) {
+            provisionOnce();
             return;
         }
         String message = "CHAOS SUITES DID NOT RUN: no Docker engine answers (./faultline provision)";

@@ -427,7 +427,7 @@ public final class Chaos {
      * Executes and checks the run on the system's default provider, which for most systems is the local Docker engine.
      *
      * @throws IllegalArgumentException if a setting is invalid
-     * @throws org.opentest4j.TestAbortedException if the provider is not available
+     * @throws AssertionError if the provider is not available, unless {@code faultline.docker=optional} skips the test
      * @throws InterruptedException when interrupted
      */
     public ChaosRun run() throws InterruptedException {

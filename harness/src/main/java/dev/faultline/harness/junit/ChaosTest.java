@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code faultline.seed} replaces all seeds with this one.
  *   <li>{@code faultline.matrix} runs only the combination with this name.
  *   <li>{@code faultline.results} names the directory for runs. The default is {@code results} at the top of the project.
- *   <li>{@code faultline.docker=required} makes a test fail, instead of being skipped, if Docker is not available.
+ *   <li>{@code faultline.docker=optional} skips a test, which would otherwise fail, if Docker is not available.
  *   <li>{@code faultline.verdict=ignored} acts like {@link IgnoreVerdict} on every test.
  * </ul>
  *

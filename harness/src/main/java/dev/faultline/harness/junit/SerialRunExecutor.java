@@ -50,8 +50,8 @@ final class SerialRunExecutor {
     /**
      * Prepares the provider for a suite's system.
      *
-     * @throws TestAbortedException if the provider is unavailable on this machine; {@link AssertionFailedError} is
-     *     thrown instead if the test must not be skipped
+     * @throws AssertionFailedError if the provider is unavailable on this machine; {@link TestAbortedException} is
+     *     thrown instead if the user has chosen to skip such tests
      */
     static Provider provider(ProviderChoice place, Options options) {
         return provider(
@@ -107,8 +107,9 @@ final class SerialRunExecutor {
     }
 
     private static RuntimeException skipped(String message) {
-        if (PropertySettings.dockerRequired()) {
-            throw new AssertionFailedError(message);
+        if (!PropertySettings.dockerOptional()) {
+            throw new AssertionFailedError(
+                    message + ". To skip such tests, set the system property faultline.docker=optional.");
         }
         System.err.println("!!! " + message + " !!!");
         return new TestAbortedException(message);

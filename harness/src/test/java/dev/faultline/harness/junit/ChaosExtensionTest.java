@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.engine.DiscoverySelector;
@@ -280,17 +282,27 @@ class ChaosExtensionTest {
     }
 
     @Test
-    void without_an_engine_a_test_is_skipped_loudly() {
+    void without_an_engine_that_is_optional_a_test_is_skipped_loudly() {
+        properties.put("faultline.docker", "optional");
         execute(selectClass(Nowhere.class)).testEvents().assertStatistics(stats -> stats.aborted(1));
         assertThat(printed).contains("!!! CHAOS TEST DID NOT RUN: engine: no Docker engine answers (start one) !!!");
     }
 
     @Test
-    void without_an_engine_that_is_required_a_test_fails() {
-        properties.put("faultline.docker", "required");
+    void a_mistyped_choice_skips_no_test() {
+        properties.put("faultline.docker", "skip");
+        assertThat(failure(execute(selectClass(Nowhere.class))))
+                .isEqualTo("faultline.docker: must be required or optional, not \"skip\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "required"})
+    void without_an_engine_a_test_fails(String choice) {
+        properties.put("faultline.docker", choice);
         EngineExecutionResults executed = execute(selectClass(Nowhere.class));
         executed.testEvents().assertStatistics(stats -> stats.failed(1));
-        assertThat(failure(executed)).isEqualTo("CHAOS TEST DID NOT RUN: engine: no Docker engine answers (start one)");
+        assertThat(failure(executed)).isEqualTo("CHAOS TEST DID NOT RUN: engine: no Docker engine answers (start one)."
+                + " To skip such tests, set the system property faultline.docker=optional.");
     }
 
     @ChaosTest(

@@ -38,7 +38,7 @@ public final class Containers implements Nodes {
             System.err.println(loud);
             Assumptions.abort(loud);
         }
-        return new Containers(provisioner.provision(Progress.silent()));
+        return new Containers(provisioner.settingUpMachine().provision(Progress.silent()));
     }
 
     @Override

@@ -76,12 +76,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Otherwise a CI runner without Docker would skip the tests and pass. To skip them, use -Dfaultline.docker=optional. -->
-            <faultline.docker>required</faultline.docker>
-          </systemPropertyVariables>
-        </configuration>
         <executions>
           <execution>
             <goals>

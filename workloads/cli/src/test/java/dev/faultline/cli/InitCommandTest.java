@@ -27,7 +27,7 @@ class InitCommandTest {
         assertThat(ended.out()).contains(project.resolve("pom.xml").toString(), suite.toString());
         assertThat(project.resolve("pom.xml"))
                 .content()
-                .contains("<artifactId>faultline-bom</artifactId>", "<faultline.docker>required<")
+                .contains("<artifactId>faultline-bom</artifactId>", "maven-failsafe-plugin")
                 .containsPattern("<version>\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?</version>\\s*<type>pom</type>");
         String[] arguments = {"-d", folder.toString(), "-cp", System.getProperty("java.class.path"), suite.toString()};
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))

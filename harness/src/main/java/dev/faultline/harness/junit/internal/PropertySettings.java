@@ -44,9 +44,17 @@ public final class PropertySettings {
         return repeated("matrix");
     }
 
-    /** {@code faultline.docker=required}: whether a test fails, instead of being skipped, without Docker. */
-    public static boolean dockerRequired() {
-        return property("faultline.docker").filter("required"::equals).isPresent();
+    /**
+     * {@code faultline.docker=optional}: whether a test is skipped, instead of failing, without Docker.
+     *
+     * @throws IllegalArgumentException if the value is unknown
+     */
+    public static boolean dockerOptional() {
+        String value = property("faultline.docker").orElse("required");
+        if (!value.equals("required") && !value.equals("optional")) {
+            throw new IllegalArgumentException("faultline.docker: must be required or optional, not \"" + value + "\"");
+        }
+        return value.equals("optional");
     }
 
     /**

@@ -6,8 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The Debian base of the node image: the public image, or one built locally from Debian's packages. */
-record BaseImage(Machine machine, ImageStore docker, OsReleaseAndApt debian, Path scratch) {
+/**
+ * The Debian base of the node image: the public image, or one built locally from Debian's packages.
+ *
+ * @param settingUp whether the user has asked to set up the machine, which alone allows installing the tool that builds it
+ */
+record BaseImage(Machine machine, ImageStore docker, OsReleaseAndApt debian, boolean settingUp, Path scratch) {
     private static final String PUBLIC = "debian:bookworm-slim";
     private static final String RELEASE = "bookworm";
 
@@ -45,6 +49,10 @@ record BaseImage(Machine machine, ImageStore docker, OsReleaseAndApt debian, Pat
                     + (debian.family()
                             ? "run `sudo apt-get install mmdebstrap debian-archive-keyring`"
                             : "run `docker load` with an image of that name"));
+        }
+        if (!settingUp) {
+            throw new ProvisioningException(
+                    "mmdebstrap, which could build it, is not installed: run `" + Finding.provisionCommand() + "`");
         }
         work.activity("installing mmdebstrap");
         debian.install("mmdebstrap", "debian-archive-keyring");

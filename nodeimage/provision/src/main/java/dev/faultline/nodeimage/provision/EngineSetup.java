@@ -5,8 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Ensures that a Docker daemon is reachable, and starts or installs one if necessary. */
-record EngineSetup(Machine machine, OsReleaseAndApt debian) {
+/**
+ * Ensures that a Docker daemon is reachable.
+ *
+ * @param settingUp whether the user has asked to set up the machine, which alone allows installing and starting a daemon
+ */
+record EngineSetup(Machine machine, OsReleaseAndApt debian, boolean settingUp) {
     private static final Path PID_FILE = Path.of("/var/run/docker.pid");
     private static final Path SYSTEMD = Path.of("/run/systemd/system");
     private static final Path LOG = Path.of("/var/log/faultline-dockerd.log");
@@ -35,7 +39,7 @@ record EngineSetup(Machine machine, OsReleaseAndApt debian) {
         return result.ok() ? Optional.of(result.text()) : Optional.empty();
     }
 
-    /** Throws, with a remedy, if starting a local daemon is impossible or would not help. */
+    /** Throws, with a remedy, if starting a local daemon is impossible, would not help, or was not asked for. */
     private void refuseWhereItIsNotOurs() {
         Optional<String> elsewhere = machine.variable("DOCKER_HOST");
         if (elsewhere.isPresent()) {
@@ -62,7 +66,7 @@ record EngineSetup(Machine machine, OsReleaseAndApt debian) {
             throw new ProvisioningException("this user may not access the Docker socket: run `sudo usermod"
                     + " -aG docker $USER` and log in again, or run as root");
         }
-        boolean ours = machine.isRoot() && (installed() || debian.family());
+        boolean ours = settingUp && machine.isRoot() && (installed() || debian.family());
         if (!ours) {
             others.answering().ifPresent(host -> {
                 throw new ProvisioningException(
@@ -79,6 +83,13 @@ record EngineSetup(Machine machine, OsReleaseAndApt debian) {
         if (!machine.isRoot()) {
             throw new ProvisioningException("no Docker engine answers (%s), and only root can start one: run `%s`"
                     .formatted(answer.lastLine(), wayForUsers()));
+        }
+        if (!settingUp) {
+            throw new ProvisioningException("no Docker engine answers (%s): to %s one, run `%s`"
+                    .formatted(
+                            answer.lastLine(),
+                            installed() ? "start" : "install and start",
+                            Finding.provisionCommand()));
         }
     }
 

@@ -30,16 +30,27 @@ public final class Provisioner {
 
     private final Machine machine;
     private final CacheFolder cache;
+    private final boolean settingUp;
 
     Provisioner(Machine machine, CacheFolder cache) {
-        this.machine = machine;
-        this.cache = cache;
+        this(machine, cache, false);
     }
 
-    /** Returns a provisioner for this machine that uses the user's cache directory. */
+    private Provisioner(Machine machine, CacheFolder cache, boolean settingUp) {
+        this.machine = machine;
+        this.cache = cache;
+        this.settingUp = settingUp;
+    }
+
+    /** Returns a provisioner for this machine that uses the user's cache directory. It installs no package and starts no daemon. */
     public static Provisioner ofThisMachine() {
         Machine machine = new LocalMachine();
         return new Provisioner(machine, CacheFolder.ofUser(machine));
+    }
+
+    /** Returns a provisioner that, as root, also installs missing packages and starts Docker. Use it only if the user asks for that. */
+    public Provisioner settingUpMachine() {
+        return new Provisioner(machine, cache, true);
     }
 
     /** The systems that have an image of their own, on top of the node image. */
@@ -160,8 +171,8 @@ public final class Provisioner {
         OsReleaseAndApt debian = new OsReleaseAndApt(machine);
         NodeImage nodeImage = new NodeImage(machine, docker, scratch);
 
-        new EngineSetup(machine, debian).ensure(steps);
-        String base = new BaseImage(machine, docker, debian, scratch).ensure(steps);
+        new EngineSetup(machine, debian, settingUp).ensure(steps);
+        String base = new BaseImage(machine, docker, debian, settingUp, scratch).ensure(steps);
         String node = nodeImage.ensure(steps, base);
         docker.name(node, WITH_ETCD);
         EngineIdentity.requireContainers(machine, node);

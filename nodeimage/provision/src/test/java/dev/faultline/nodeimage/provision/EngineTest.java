@@ -23,7 +23,7 @@ class EngineTest {
     private final List<Step> steps = new ArrayList<>();
 
     private String ensure() {
-        return new EngineSetup(machine, new OsReleaseAndApt(machine)).ensure(new StepRunner(machine, steps::add));
+        return new EngineSetup(machine, new OsReleaseAndApt(machine), true).ensure(new StepRunner(machine, steps::add));
     }
 
     /** No engine answers until {@code start} has been run. */

@@ -258,7 +258,7 @@ class ImagesTest {
     }
 
     @Test
-    void a_missing_mmdebstrap_is_installed_by_root_and_named_to_others() {
+    void a_missing_mmdebstrap_is_installed_only_when_root_sets_up_the_machine() {
         machine.on("mmdebstrap --version", fails(""));
         machine.root = false;
 
@@ -267,8 +267,24 @@ class ImagesTest {
 
         machine.root = true;
         machine.on("apt-get", says(""));
-        assertThat(provision().node()).isEqualTo(nodeImage());
+        assertThatThrownBy(this::provision).hasMessageContaining("is not installed: run `./faultline provision`");
+        assertThat(machine.lines()).noneMatch(line -> line.startsWith("apt-get"));
+
+        Provisioner settingUp = new Provisioner(machine, new CacheFolder(home)).settingUpMachine();
+        assertThat(settingUp.provision(steps::add).node()).isEqualTo(nodeImage());
         assertThat(machine.lines()).anyMatch(line -> line.endsWith("mmdebstrap debian-archive-keyring"));
+    }
+
+    @Test
+    void a_run_neither_installs_nor_starts_docker_but_names_the_command_that_does() {
+        String installed = "sh -c command -v docker && command -v dockerd";
+        machine.on("docker version", fails("no daemon")).on(installed, fails(""));
+        assertThatThrownBy(this::provision)
+                .hasMessage("no Docker engine answers (no daemon): to install and start one, run `./faultline provision`");
+
+        machine.on(installed, says("/usr/bin/docker"));
+        assertThatThrownBy(this::provision).hasMessageEndingWith(": to start one, run `./faultline provision`");
+        assertThat(machine.lines()).noneMatch(line -> line.matches("apt-get .*|systemctl .*|.*nohup dockerd.*"));
     }
 
     @Test

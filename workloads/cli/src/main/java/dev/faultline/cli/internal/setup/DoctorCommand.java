@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
         name = "doctor",
         description = {
             "Checks whether this machine can run tests.",
-            "It lists each requirement and how to fix what is missing. It exits with 1"
+            "It lists each requirement and how to fix what is missing, and installs nothing. It exits with 1"
                     + " if a requirement is missing."
         },
         mixinStandardHelpOptions = true)

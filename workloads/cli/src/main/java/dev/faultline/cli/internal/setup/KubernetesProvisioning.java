@@ -70,8 +70,7 @@ final class KubernetesProvisioning {
         }
     }
 
-    void apply(Console console) {
-        Provisioner provisioner = Provisioner.ofThisMachine();
+    void apply(Provisioner provisioner, Console console) {
         Progress progress = new ProvisioningProgress(console);
         if (repository != null) {
             provisioner.pushKubernetesTools(repository, progress);

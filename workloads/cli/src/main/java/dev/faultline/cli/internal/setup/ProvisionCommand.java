@@ -2,11 +2,12 @@ package dev.faultline.cli.internal.setup;
 
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.options.ClassPathOption;
-import dev.faultline.docker.DockerSource;
+import dev.faultline.docker.internal.ProvisioningProgress;
 import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.nodeimage.provision.Provisioner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Option;
         name = "provision",
         description = {
             "Sets up Docker and builds the images that tests need.",
-            "It skips what is already in place. If you do not name a system here, its image is built when a test"
+            "As root on Debian or Ubuntu, it installs and starts Docker, which no test run does."
+                    + " It skips what is already in place. If you do not name a system here, its image is built when a test"
                     + " first needs it."
         },
         mixinStandardHelpOptions = true)
@@ -70,12 +72,13 @@ public final class ProvisionCommand implements Callable<Integer> {
         }
         Console console = new Console(System.out);
         kubernetes.validate();
+        Provisioner provisioner = Provisioner.ofThisMachine().settingUpMachine();
         // The steps are the result of this command, so it also prints the cached ones.
         return Verbosity.with(true, () -> {
             if (!kubernetes.requested() || !images.isEmpty()) {
-                DockerSource.images(images, console);
+                provisioner.provision(new ProvisioningProgress(console), images);
             }
-            kubernetes.apply(console);
+            kubernetes.apply(provisioner, console);
             return ExitCode.VALID;
         });
     }
