@@ -3,6 +3,7 @@ package dev.faultline.harness.client;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.option.Options;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * A user's permissions to read and write numbered keys, as one node serves them. An administrator changes the
@@ -12,6 +13,21 @@ import java.time.Duration;
 public interface Permissions extends Service {
     /** The workload's option whose value is {@code node} if each node gets every change, and otherwise {@code cluster}. */
     String SCOPE = "scope";
+
+    /**
+     * Describes what exists before the run, in any words that {@link #restore} understands. It is called once, before {@link #setUp},
+     * on a cluster that outlives the run. If it fails, the run does not start. Default: nothing.
+     */
+    default Set<String> snapshot() throws Exception {
+        return Set.of();
+    }
+
+    /**
+     * Undoes what the other methods did, even if they did only a part of it. It is called at the end of a run that took a
+     * {@link #snapshot}, on a new connection: on every node if nodes keep their own permissions, and otherwise on one. After a failure it
+     * is called again. Default: does nothing.
+     */
+    default void restore(Set<String> snapshot) throws Exception {}
 
     /** Makes the system enforce permissions. It is called once, on one node, before any client starts. */
     void setUp() throws Exception;

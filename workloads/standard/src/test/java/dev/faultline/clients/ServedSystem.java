@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** A system that is there already, with the abilities that a kind of client gives it. */
-final class ServedSystem implements SystemUnderTest {
+public final class ServedSystem implements SystemUnderTest {
     private final ClientKind kind;
 
     private ServedSystem(ClientKind kind) {
         this.kind = kind;
     }
 
-    static SystemUnderTest with(ClientKind kind) {
+    public static SystemUnderTest with(ClientKind kind) {
         ServedSystem plain = new ServedSystem(kind);
         List<Class<?>> abilities = new ArrayList<>(kind.services());
         abilities.add(SystemUnderTest.class);

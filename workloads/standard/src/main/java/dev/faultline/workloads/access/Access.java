@@ -13,6 +13,7 @@ import dev.faultline.harness.client.NeedsClient;
 import dev.faultline.harness.client.Permissions;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.CarriesState;
+import dev.faultline.harness.client.internal.ChangesPermissions;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.operation.Completion;
@@ -34,7 +35,7 @@ import java.util.stream.LongStream;
  * every operation is a key.
  */
 @NeedsClient(Permissions.Offered.class)
-public final class Access implements Workload<Permissions>, CarriesState {
+public final class Access implements Workload<Permissions>, CarriesState, ChangesPermissions {
     private static final String UNCHECKED_READ = "stale-read";
 
     /** The final reads cover the first keys and the keys that have replaced them, up to this number. */

@@ -1,5 +1,7 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
+import dev.faultline.harness.client.Permissions;
+import dev.faultline.harness.client.internal.ChangesPermissions;
 import dev.faultline.harness.client.internal.OnlyWatches;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.cluster.Cluster;
@@ -126,6 +128,10 @@ public final class ParticipantFactory {
         }
         if (run.effects.isNeeded()) {
             all.add(run.effects);
+        }
+        if (run.test.workload() instanceof ChangesPermissions
+                && run.test.system() instanceof Permissions.Offered system) {
+            all.add(new PermissionRestorer(run, system));
         }
         return all;
     }

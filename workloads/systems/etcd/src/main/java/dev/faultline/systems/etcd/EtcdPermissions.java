@@ -7,15 +7,20 @@ import dev.faultline.harness.client.Permissions;
 import dev.faultline.harness.time.internal.PasswordGenerator;
 import dev.faultline.systems.etcd.internal.EtcdEndpoint;
 import dev.faultline.systems.etcd.internal.EtcdGateway;
+import io.etcd.jetcd.api.AuthDisableRequest;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthGrpc.AuthBlockingStub;
 import io.etcd.jetcd.api.AuthRoleAddRequest;
+import io.etcd.jetcd.api.AuthRoleDeleteRequest;
 import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
+import io.etcd.jetcd.api.AuthRoleListRequest;
 import io.etcd.jetcd.api.AuthRoleRevokePermissionRequest;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
+import io.etcd.jetcd.api.AuthUserDeleteRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
+import io.etcd.jetcd.api.AuthUserListRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KVGrpc.KVBlockingStub;
 import io.etcd.jetcd.api.Permission;
@@ -27,8 +32,10 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -38,6 +45,12 @@ final class EtcdPermissions implements Permissions {
 
     private static final String USER = "faultline-access";
     private static final String PASSWORD = PasswordGenerator.fresh();
+
+    /** What a snapshot may list. */
+    private static final String AUTHENTICATION = "authentication";
+
+    private static final String ROOT_USER = "user root";
+    private static final String ROOT_ROLE = "role root";
 
     private final ManagedChannel channel;
     private final String rootPassword;
@@ -57,10 +70,78 @@ final class EtcdPermissions implements Permissions {
         return ByteString.copyFromUtf8("access/" + key);
     }
 
+    private boolean isAuthenticationOn() {
+        return succeeds(() -> EtcdChannel.logIn(channel, ROOT, rootPassword, timeout), EtcdGateway.NOT_ENABLED);
+    }
+
+    private AuthBlockingStub anonymous() {
+        return inTime(AuthGrpc.newBlockingStub(channel));
+    }
+
+    @Override
+    public Set<String> snapshot() {
+        if (isAuthenticationOn()) {
+            return Set.of(AUTHENTICATION);
+        }
+        Set<String> existing = new HashSet<>();
+        if (anonymous()
+                .userList(AuthUserListRequest.getDefaultInstance())
+                .getUsersList()
+                .contains(ROOT)) {
+            existing.add(ROOT_USER);
+        }
+        if (anonymous()
+                .roleList(AuthRoleListRequest.getDefaultInstance())
+                .getRolesList()
+                .contains(ROOT)) {
+            existing.add(ROOT_ROLE);
+        }
+        return existing;
+    }
+
+    @Override
+    public void restore(Set<String> snapshot) throws DefiniteFailure {
+        if (snapshot.contains(AUTHENTICATION)) {
+            asRoot(EtcdPermissions::deleteOwnUserAndRole);
+            return;
+        }
+        if (snapshot.contains(ROOT_USER)) {
+            return; // setUp refuses such a cluster, and changes nothing.
+        }
+        if (isAuthenticationOn()) {
+            asRoot(auth -> auth.authDisable(AuthDisableRequest.getDefaultInstance()));
+        }
+        deleteOwnUserAndRole(anonymous());
+        deleteUser(anonymous(), ROOT);
+        if (!snapshot.contains(ROOT_ROLE)) {
+            deleteRole(anonymous(), ROOT);
+        }
+        tokens.clear(); // etcd forgets its tokens when authentication is turned off.
+    }
+
+    private static void deleteOwnUserAndRole(AuthBlockingStub auth) {
+        deleteUser(auth, USER);
+        deleteRole(auth, USER);
+    }
+
+    private static void deleteUser(AuthBlockingStub auth, String name) {
+        succeeds(
+                () -> auth.userDelete(
+                        AuthUserDeleteRequest.newBuilder().setName(name).build()),
+                "user name not found");
+    }
+
+    private static void deleteRole(AuthBlockingStub auth, String name) {
+        succeeds(
+                () -> auth.roleDelete(
+                        AuthRoleDeleteRequest.newBuilder().setRole(name).build()),
+                "role name not found");
+    }
+
     @Override
     public void setUp() throws DefiniteFailure {
-        if (!succeeds(() -> EtcdChannel.logIn(channel, ROOT, rootPassword, timeout), EtcdGateway.NOT_ENABLED)) {
-            AuthBlockingStub anonymous = inTime(AuthGrpc.newBlockingStub(channel));
+        if (!isAuthenticationOn()) {
+            AuthBlockingStub anonymous = anonymous();
             // etcd checks no password while authentication is off, and a wrong one would lock us out with everyone
             // else.
             if (!addUser(anonymous, ROOT, rootPassword)) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
@@ -19,6 +20,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 final class RedisPermissions implements Permissions {
     private static final String PASSWORD = PasswordGenerator.fresh();
+    private static final String USER_PREFIX = "faultline-access-";
     private static final int USERS_MAX = 8;
 
     private final RedisEndpoint server;
@@ -38,7 +40,24 @@ final class RedisPermissions implements Permissions {
     }
 
     private static String name(long key) {
-        return "faultline-access-" + key;
+        return USER_PREFIX + key;
+    }
+
+    /** The workload only adds users of its own, so there is nothing to remember. A server that cannot save could not be restored. */
+    @Override
+    public Set<String> snapshot() throws IOException {
+        save();
+        return Set.of();
+    }
+
+    @Override
+    public void restore(Set<String> snapshot) throws DefiniteFailure, IOException {
+        for (String user : administrator.call(Jedis::aclUsers)) {
+            if (user.matches(USER_PREFIX + "\\d+")) {
+                administrator.call(jedis -> jedis.aclDelUser(user));
+            }
+        }
+        save();
     }
 
     /** Redis always enforces its ACL, so this only fails early if the server cannot save it. */
