@@ -21,10 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -301,8 +301,9 @@ class ChaosExtensionTest {
         properties.put("faultline.docker", choice);
         EngineExecutionResults executed = execute(selectClass(Nowhere.class));
         executed.testEvents().assertStatistics(stats -> stats.failed(1));
-        assertThat(failure(executed)).isEqualTo("CHAOS TEST DID NOT RUN: engine: no Docker engine answers (start one)."
-                + " To skip such tests, set the system property faultline.docker=optional.");
+        assertThat(failure(executed))
+                .isEqualTo("CHAOS TEST DID NOT RUN: engine: no Docker engine answers (start one)."
+                        + " To skip such tests, set the system property faultline.docker=optional.");
     }
 
     @ChaosTest(

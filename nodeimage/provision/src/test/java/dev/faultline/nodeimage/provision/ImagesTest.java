@@ -280,7 +280,8 @@ class ImagesTest {
         String installed = "sh -c command -v docker && command -v dockerd";
         machine.on("docker version", fails("no daemon")).on(installed, fails(""));
         assertThatThrownBy(this::provision)
-                .hasMessage("no Docker engine answers (no daemon): to install and start one, run `./faultline provision`");
+                .hasMessage(
+                        "no Docker engine answers (no daemon): to install and start one, run `./faultline provision`");
 
         machine.on(installed, says("/usr/bin/docker"));
         assertThatThrownBy(this::provision).hasMessageEndingWith(": to start one, run `./faultline provision`");

@@ -25,6 +25,7 @@ import dev.faultline.harness.run.execution.Execution;
 import dev.faultline.harness.run.fault.FaultInvoker;
 import dev.faultline.harness.run.fault.FaultProcess;
 import dev.faultline.harness.run.internal.RunParticipant;
+import dev.faultline.harness.run.internal.consent.ConsentRecords;
 import dev.faultline.harness.run.internal.crashpoints.CatchUpSearch;
 import dev.faultline.harness.run.internal.crashpoints.CrashPointSearch;
 import dev.faultline.harness.run.internal.crashpoints.TrialSearch;
@@ -104,6 +105,7 @@ public final class LoadStage {
         RouterHealthPoller checks = new RouterHealthPoller(routing, test.system(), cluster, nodes, router);
         Scheduler scheduler = execution.scheduler();
         test.launch().write(run.folder);
+        ConsentRecords.ofUser().add(test);
         Json.write(run.folder.test(), records.startedAt(field.clock().wall(), scheduler.origin()));
         storeInputs();
         FaultPacing pacing = FaultTimingOptions.pace(

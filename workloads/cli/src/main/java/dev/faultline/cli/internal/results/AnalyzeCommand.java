@@ -6,6 +6,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.cli.internal.options.TrustOption;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.junit.internal.AttachedCluster;
@@ -63,6 +64,9 @@ public final class AnalyzeCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Mixin
+    TrustOption trust = new TrustOption();
+
+    @Mixin
     JsonOption json = new JsonOption();
 
     @Mixin
@@ -76,7 +80,9 @@ public final class AnalyzeCommand implements Callable<Integer> {
                     "RUN: " + folder.path() + " contains no run to check: test.json or history.edn is missing");
         }
         TestRecord test = Json.read(folder.test(), TestRecord.class);
-        Parts parts = Parts.of(folder, test, classPath.orOf(LaunchRecord.read(folder, test)));
+        LaunchRecord launch = LaunchRecord.read(folder, test);
+        trust.requireForClassPath(launch, classPath);
+        Parts parts = Parts.of(folder, test, classPath.orOf(launch));
         VerdictRecord verdict = TestExecutor.checkAgain(folder, parts.system(), parts.workload(), parts.options());
         folder.keptIn(test.system() + "-" + test.workload())
                 .ifPresent(kept -> Index.refresh(kept, Clock.system().wall()));

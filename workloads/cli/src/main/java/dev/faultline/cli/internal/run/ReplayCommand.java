@@ -4,9 +4,11 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.cli.internal.options.TrustOption;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Telling;
 import dev.faultline.harness.run.Test;
+import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.time.Clock;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Parameters;
             "If the simulated nodes' code has changed since, the seed may lead to a different run. The command then"
                     + " shows how the runs differ, and the verdict that the current code gets under the recorded"
                     + " faults.",
+            "If the run names a program or a class path that you have not run yourself, the command asks first."
+                    + " Without a terminal, it then needs --trust.",
             "It exits with 0 if the runs are identical, otherwise with 1."
         },
         mixinStandardHelpOptions = true,
@@ -61,6 +65,9 @@ public final class ReplayCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Mixin
+    TrustOption trust = new TrustOption();
+
+    @Mixin
     ResultsOption results = new ResultsOption();
 
     @Override
@@ -68,6 +75,7 @@ public final class ReplayCommand implements Callable<Integer> {
         boolean traced = trace.isWanted();
         Path file = recipe();
         ReplayRecord read = ReplayRecord.read(file);
+        trust.requireForCommand(read.words(), RecordedVariables.NONE, classPath);
         ReplayRecord recorded = read.asked(classPath.in(read.words()));
         Test test = ReplayTestBuilder.of(file, recorded);
         Optional<RunFolder> folder = Optional.ofNullable(file.toAbsolutePath().getParent())

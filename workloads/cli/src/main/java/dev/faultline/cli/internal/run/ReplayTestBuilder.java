@@ -122,8 +122,12 @@ final class ReplayTestBuilder {
         return words.stream().skip(2).toArray(String[]::new);
     }
 
+    /** A word such as {@code @file} stays as it is, because the user has consented only to the words themselves. */
     private static <T> T parsed(T command, String[] options) {
-        new CommandLine(command).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(options);
+        new CommandLine(command)
+                .setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .parseArgs(options);
         return command;
     }
 

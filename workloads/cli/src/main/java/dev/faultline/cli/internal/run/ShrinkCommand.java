@@ -4,11 +4,14 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
+import dev.faultline.cli.internal.options.TrustOption;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.store.internal.LaunchRecord;
+import dev.faultline.replay.ReplayRecord;
 import dev.faultline.sim.SimulationSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +62,9 @@ public final class ShrinkCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Mixin
+    TrustOption trust = new TrustOption();
+
+    @Mixin
     ResultsOption results = new ResultsOption();
 
     @Override
@@ -68,9 +74,14 @@ public final class ShrinkCommand implements Callable<Integer> {
             throw new IllegalArgumentException("RUN: " + folder.path() + " contains no run with a verdict");
         }
         Console console = new Console(System.out);
-        boolean simulated =
-                Json.read(folder.test(), TestRecord.class).provider().equals(SimulationSource.NAME);
+        TestRecord test = Json.read(folder.test(), TestRecord.class);
+        boolean simulated = test.provider().equals(SimulationSource.NAME);
         Duration budget = Amounts.positive("--time-limit", timeLimit != null ? timeLimit : simulated ? "60s" : "30m");
+        if (!simulated) {
+            trust.requireForCommand(LaunchRecord.read(folder, test).words(), test.variables(), classPath);
+        } else if (Files.isRegularFile(folder.recipe())) {
+            trust.requireForCommand(ReplayRecord.read(folder.recipe()).words(), test.variables(), classPath);
+        }
         boolean shrunk = simulated
                 ? new SimulationShrinker(results.writable(), console, budget).of(folder, classPath)
                 : new ScheduleShrinker(folder, classPath, results.writable(), console, budget).shrink();
