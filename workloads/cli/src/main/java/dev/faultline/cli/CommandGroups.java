@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.cli.internal.bench.BenchCommand;
 import dev.faultline.cli.internal.check.CheckCommand;
 import dev.faultline.cli.internal.check.GenerateCommand;
+import dev.faultline.cli.internal.options.ConsentPrompt;
 import dev.faultline.cli.internal.results.AnalyzeCommand;
 import dev.faultline.cli.internal.results.IndexCommand;
 import dev.faultline.cli.internal.results.PackCommand;
@@ -85,6 +86,10 @@ final class CommandGroups {
     private static final List<String> WITH_VERBOSE =
             List.of("demo", "run", "hunt", "compare", "capacity", "faults", "nightly", "shrink", "analyze");
 
+    /** The commands that can start something from a stored or packed run. */
+    private static final List<String> WITH_TRUST =
+            List.of("run", "hunt", "compare", "capacity", "faults", "nightly", "replay", "shrink", "analyze");
+
     private CommandGroups() {}
 
     static void addTo(CommandLine root, Predicate<String> wanted) {
@@ -98,6 +103,12 @@ final class CommandGroups {
                     command.getCommandSpec()
                             .addOption(OptionSpec.builder(VERBOSE)
                                     .description("Prints every step and proof, and wraps no line.")
+                                    .build());
+                }
+                if (WITH_TRUST.contains(command.getCommandName())) {
+                    command.getCommandSpec()
+                            .addOption(OptionSpec.builder(ConsentPrompt.TRUST)
+                                    .description("Allows what someone else's run would start or reach, without asking.")
                                     .build());
                 }
                 root.addSubcommand(command);

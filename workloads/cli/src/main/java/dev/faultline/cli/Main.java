@@ -8,6 +8,7 @@ import dev.faultline.cli.internal.console.FileLoggingSetup;
 import dev.faultline.cli.internal.console.ProcessExit;
 import dev.faultline.cli.internal.console.StandardOutput;
 import dev.faultline.cli.internal.console.UsageErrors;
+import dev.faultline.cli.internal.options.ConsentPrompt;
 import dev.faultline.cli.internal.setup.RecordCommand;
 import dev.faultline.harness.internal.Verbosity;
 import dev.faultline.harness.option.Words;
@@ -83,7 +84,9 @@ public final class Main implements Runnable {
     }
 
     private static int dispatch(CommandLine.ParseResult parsed) {
-        IntSupplier command = () -> new CommandLine.RunLast().execute(parsed);
+        IntSupplier plain = () -> new CommandLine.RunLast().execute(parsed);
+        boolean trusts = parsed.hasSubcommand() && parsed.subcommand().matchedOptionValue(ConsentPrompt.TRUST, false);
+        IntSupplier command = trusts ? () -> ConsentPrompt.trusting(plain) : plain;
         return parsed.hasSubcommand() && parsed.subcommand().hasMatchedOption(CommandGroups.VERBOSE)
                 ? Verbosity.with(parsed.subcommand().matchedOptionValue(CommandGroups.VERBOSE, true), command)
                 : command.getAsInt();

@@ -24,7 +24,7 @@ final class OptionGroups {
         Faults: --trap --first-fault --final-restart
         Pace: --rapid
         Verdict: --expect --objective --baseline --tolerance --slow-after --recovery-time --max-errors --safety-only --stop-on-violation
-        Seeds and repetition: --seed --test-count --budget --stop-at-first --repeat-until --search --master --conf
+        Seeds and repetition: --seed --test-count --budget --stop-at-first --repeat-until --search --master --conf --trust
         Login of --client: --tls-ca --tls-cert --tls-key --tls-name --user --password-from --token-from
         Existing hosts: --hosts --ssh-user --ssh-key --ssh-port --ssh-known-hosts
         Existing hosts: --host-unit --host-start --host-process --host-data

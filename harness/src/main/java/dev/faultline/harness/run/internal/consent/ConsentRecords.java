@@ -7,6 +7,7 @@ import dev.faultline.harness.internal.PrivateDirectory;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.store.internal.LaunchRecord;
+import dev.faultline.harness.system.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The commands and class paths that this user has run. They are kept outside the results, because a run that someone else sends must
+ * The commands and class paths that this user has run, and the grants of received runs that they have allowed. They are kept outside the results, because a run that someone else sends must
  * not be able to bring its own record. A record is an empty file whose name is a digest, so it holds no secret and needs no lock.
  */
 public final class ConsentRecords {
@@ -27,7 +28,7 @@ public final class ConsentRecords {
     private final PrivateDirectory directory;
     private final Path workingDirectory;
 
-    ConsentRecords(PrivateDirectory ofUser, Path workingDirectory) {
+    private ConsentRecords(PrivateDirectory ofUser, Path workingDirectory) {
         this.directory = ofUser.directory("commands");
         this.workingDirectory = workingDirectory;
     }
@@ -58,6 +59,21 @@ public final class ConsentRecords {
     /** Whether the user has run a test with this class path. A run stores absolute paths, so the working directory plays no part. */
     public boolean hasClassPath(String classPath) {
         return has(nameOfClassPath(classPath));
+    }
+
+    /** Records that the user allows these entries of {@code outside} for this very description of a system. */
+    public void addGrants(Origin origin, List<String> grants) {
+        add(nameOfGrants(origin, grants));
+    }
+
+    public boolean hasGrants(Origin origin, List<String> grants) {
+        return has(nameOfGrants(origin, grants));
+    }
+
+    private static String nameOfGrants(Origin origin, List<String> grants) {
+        List<String> words = new ArrayList<>(List.of(origin.word(), origin.text()));
+        words.addAll(grants);
+        return name("outside", words);
     }
 
     private boolean has(String name) {

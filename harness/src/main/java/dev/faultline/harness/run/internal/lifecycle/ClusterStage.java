@@ -8,14 +8,9 @@ import dev.faultline.harness.cluster.internal.FencesClusters;
 import dev.faultline.harness.cluster.internal.OutlivesRun;
 import dev.faultline.harness.run.Test;
 import dev.faultline.harness.run.internal.RunParticipant;
-import dev.faultline.harness.store.FaultsRecord;
-import dev.faultline.harness.store.Json;
 import dev.faultline.harness.system.MountsFileSystems;
 import dev.faultline.harness.system.internal.DeclaresOutside;
 import dev.faultline.harness.system.internal.PullsImages;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,22 +109,12 @@ public record ClusterStage(RunContext run) {
         } catch (RuntimeException e) {
             LOG.error("the cluster could not be removed", e);
             if (cluster instanceof OutlivesRun nodes && nodes.attached()) {
-                addIncident("the clean-up failed: " + e.getMessage());
+                LateIncidents.add(run.folder, "the clean-up failed: " + e.getMessage());
             }
             run.progress.step(
                     "cleaned",
                     "FAILED: " + e.getMessage() + "; the next run removes what is left",
                     run.millisSince(began));
         }
-    }
-
-    private void addIncident(String incident) {
-        Path file = run.folder.faults();
-        FaultsRecord old =
-                Files.exists(file) ? Json.read(file, FaultsRecord.class) : new FaultsRecord(List.of(), null, List.of());
-        List<String> incidents = new ArrayList<>(old.incidents());
-        incidents.add(incident);
-        Json.write(
-                file, new FaultsRecord(old.faults(), old.recovery(), incidents, old.variantsLeftOut(), old.crashes()));
     }
 }

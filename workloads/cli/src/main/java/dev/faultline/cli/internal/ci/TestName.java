@@ -27,7 +27,7 @@ public final class TestName {
     private static final List<String> LEFT_OUT = Words.list("""
         --seed, --expect, --known, --baseline, --test-count, --budget, --repeat-until, --stop-at-first, --rounds,
         --keep-going, --shrink-time, --clusters, --master, --conf, --classpath, --kubeconfig, --results, --junit,
-        --summary, --json, --verbose, --dry-run, --leave-running, --capture, --continue-after""");
+        --summary, --json, --verbose, --dry-run, --leave-running, --capture, --continue-after, --trust""");
 
     private TestName() {}
 

@@ -6,7 +6,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
-import dev.faultline.cli.internal.options.TrustOption;
+import dev.faultline.cli.internal.options.StoredRunConsent;
 import dev.faultline.harness.client.Replicas;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.junit.internal.AttachedCluster;
@@ -64,9 +64,6 @@ public final class AnalyzeCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Mixin
-    TrustOption trust = new TrustOption();
-
-    @Mixin
     JsonOption json = new JsonOption();
 
     @Mixin
@@ -81,7 +78,7 @@ public final class AnalyzeCommand implements Callable<Integer> {
         }
         TestRecord test = Json.read(folder.test(), TestRecord.class);
         LaunchRecord launch = LaunchRecord.read(folder, test);
-        trust.requireForClassPath(launch, classPath);
+        StoredRunConsent.requireForClassPath(launch, classPath);
         Parts parts = Parts.of(folder, test, classPath.orOf(launch));
         VerdictRecord verdict = TestExecutor.checkAgain(folder, parts.system(), parts.workload(), parts.options());
         folder.keptIn(test.system() + "-" + test.workload())

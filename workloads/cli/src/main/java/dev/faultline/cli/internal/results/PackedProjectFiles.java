@@ -1,5 +1,6 @@
 package dev.faultline.cli.internal.results;
 
+import dev.faultline.cli.internal.options.PackedOutsideConsent;
 import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.internal.legacy.ReleaseBehavior;
@@ -144,7 +145,7 @@ final class PackedProjectFiles {
 
     /** Where the masked Compose file belongs. */
     Optional<Path> composeFile() {
-        return compose.map(inputs -> checkout.locate(inputs.resolve("compose.packed.yaml")));
+        return compose.map(inputs -> checkout.locate(inputs.resolve(PackedOutsideConsent.PACKED_COMPOSE_FILE)));
     }
 
     /** The files and directories that the test uses. */

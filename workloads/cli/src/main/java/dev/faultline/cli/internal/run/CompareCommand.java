@@ -239,6 +239,7 @@ public final class CompareCommand implements Callable<Integer> {
                 .originalArgs()
                 .forEach(word -> words.add(withoutSecrets(word, tests)));
         LaunchRecord launch = LaunchRecord.ofWords(words)
+                .without("--trust")
                 .withVariables(tests.stream()
                         .map(test -> secrets(test).variables(words))
                         .reduce(RecordedVariables.NONE, RecordedVariables::and));

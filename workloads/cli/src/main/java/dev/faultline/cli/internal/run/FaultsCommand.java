@@ -3,6 +3,7 @@ package dev.faultline.cli.internal.run;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
+import dev.faultline.cli.internal.options.PackedOutsideConsent;
 import dev.faultline.cli.internal.options.ResultsOption;
 import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ReplaysJourney;
@@ -215,6 +216,7 @@ public final class FaultsCommand implements Callable<Integer> {
 
     private Test test(Seed chosen, Function<List<String>, Map<String, String>> unsupported) {
         SystemUnderTest resolved = kubernetes.system(system, null, classPath).orElseGet(() -> classPath.system(system));
+        PackedOutsideConsent.require(resolved);
         TestBuilder builder = builder(resolved, unsupported).faults(named()).eachFaultOnce();
         if (nodes != null) {
             builder.nodes(nodes);

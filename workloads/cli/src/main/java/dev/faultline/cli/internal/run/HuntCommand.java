@@ -468,6 +468,7 @@ public final class HuntCommand implements Callable<Integer> {
                 "--classpath",
                 "--junit",
                 "--summary",
+                "--trust",
                 ResumedHunt.OPTION);
         for (OptionSpec option : typed.matchedOptionsSet()) {
             if (!special.contains(option.longestName())) {

@@ -4,7 +4,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
-import dev.faultline.cli.internal.options.TrustOption;
+import dev.faultline.cli.internal.options.StoredRunConsent;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.run.Telling;
 import dev.faultline.harness.run.Test;
@@ -65,9 +65,6 @@ public final class ReplayCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Mixin
-    TrustOption trust = new TrustOption();
-
-    @Mixin
     ResultsOption results = new ResultsOption();
 
     @Override
@@ -75,7 +72,7 @@ public final class ReplayCommand implements Callable<Integer> {
         boolean traced = trace.isWanted();
         Path file = recipe();
         ReplayRecord read = ReplayRecord.read(file);
-        trust.requireForCommand(read.words(), RecordedVariables.NONE, classPath);
+        StoredRunConsent.requireForCommand(read.words(), RecordedVariables.NONE, classPath);
         ReplayRecord recorded = read.asked(classPath.in(read.words()));
         Test test = ReplayTestBuilder.of(file, recorded);
         Optional<RunFolder> folder = Optional.ofNullable(file.toAbsolutePath().getParent())

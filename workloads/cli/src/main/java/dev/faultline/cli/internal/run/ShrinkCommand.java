@@ -4,7 +4,7 @@ import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ResultsOption;
-import dev.faultline.cli.internal.options.TrustOption;
+import dev.faultline.cli.internal.options.StoredRunConsent;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.Console;
 import dev.faultline.harness.store.Json;
@@ -62,9 +62,6 @@ public final class ShrinkCommand implements Callable<Integer> {
     ClassPathOption classPath = new ClassPathOption();
 
     @Mixin
-    TrustOption trust = new TrustOption();
-
-    @Mixin
     ResultsOption results = new ResultsOption();
 
     @Override
@@ -78,9 +75,10 @@ public final class ShrinkCommand implements Callable<Integer> {
         boolean simulated = test.provider().equals(SimulationSource.NAME);
         Duration budget = Amounts.positive("--time-limit", timeLimit != null ? timeLimit : simulated ? "60s" : "30m");
         if (!simulated) {
-            trust.requireForCommand(LaunchRecord.read(folder, test).words(), test.variables(), classPath);
+            StoredRunConsent.requireForCommand(LaunchRecord.read(folder, test).words(), test.variables(), classPath);
         } else if (Files.isRegularFile(folder.recipe())) {
-            trust.requireForCommand(ReplayRecord.read(folder.recipe()).words(), test.variables(), classPath);
+            StoredRunConsent.requireForCommand(
+                    ReplayRecord.read(folder.recipe()).words(), test.variables(), classPath);
         }
         boolean shrunk = simulated
                 ? new SimulationShrinker(results.writable(), console, budget).of(folder, classPath)

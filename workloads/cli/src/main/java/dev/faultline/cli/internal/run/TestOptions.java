@@ -4,6 +4,7 @@ import dev.faultline.checkers.internal.OptionValueParser;
 import dev.faultline.cli.internal.console.PathFormat;
 import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.cli.internal.options.ConsistencyOption;
+import dev.faultline.cli.internal.options.PackedOutsideConsent;
 import dev.faultline.cli.internal.options.UserDefinedSystems;
 import dev.faultline.cli.internal.url.UrlSystem;
 import dev.faultline.compose.internal.StatedGuarantees;
@@ -301,6 +302,7 @@ public final class TestOptions {
     /** Like {@link #resolve(Seed, Function)}, but with other settings. */
     Test resolve(TestSettings others, Seed chosen, Function<List<String>, Map<String, String>> unsupported) {
         SystemUnderTest resolvedSystem = system();
+        PackedOutsideConsent.require(resolvedSystem);
         Workload<?> resolvedWorkload =
                 namesWorkload() ? classPath.workload(workload) : classPath.defaultWorkload(List.of(resolvedSystem));
         requireThatItRuns(resolvedWorkload, resolvedSystem);

@@ -13,16 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import picocli.CommandLine;
 
-/** The option {@code --trust}, and the check that precedes everything that starts programs from a stored run. */
-public final class TrustOption {
-
-    @CommandLine.Option(
-            names = "--trust",
-            description = "Runs the programs and classes that a stored run names without asking, even if you have not"
-                    + " run them before.")
-    boolean given;
+/** The checks that precede everything that starts programs or loads classes from a stored run. */
+public final class StoredRunConsent {
+    private StoredRunConsent() {}
 
     /**
      * Returns if the stored command is harmless, is in the user's records, or is confirmed.
@@ -30,9 +24,9 @@ public final class TrustOption {
      * @param classPath replaces the stored class path, if the user gave one
      * @throws IllegalArgumentException in one line otherwise
      */
-    public void requireForCommand(List<String> words, RecordedVariables variables, ClassPathOption classPath) {
+    public static void requireForCommand(List<String> words, RecordedVariables variables, ClassPathOption classPath) {
         LaunchRecord launch = classPath.in(LaunchRecord.ofWords(words));
-        if (given || !(launch.calls("run") || launch.calls("faults"))) {
+        if (!launch.calls("run") && !launch.calls("faults")) {
             return; // No other command is ever repeated.
         }
         StoredCommand command = new StoredCommand(launch, variables.values());
@@ -49,8 +43,8 @@ public final class TrustOption {
     }
 
     /** Like {@link #requireForCommand}, for a command that only loads the stored class path. */
-    public void requireForClassPath(LaunchRecord launch, ClassPathOption classPath) {
-        if (!given && !allowsClassPath(launch, classPath)) {
+    public static void requireForClassPath(LaunchRecord launch, ClassPathOption classPath) {
+        if (!allowsClassPath(launch, classPath)) {
             ConsentPrompt.require(
                     "RUN",
                     "its class path can run any code, and you have not used it before",
