@@ -39,7 +39,10 @@ class ReplayedFromReleaseTest {
     @ParameterizedTest
     @MethodSource("failures")
     void a_stored_failure_is_reproduced(Path run) {
-        Terminal.Ended ended = Terminal.run("replay", run.toString());
+        // Only a stored program needs consent.
+        Terminal.Ended ended = test(new RunFolder(run)).system().equals("lock-step")
+                ? Terminal.run("replay", run.toString(), "--trust")
+                : Terminal.run("replay", run.toString());
         assertThat(ended.err()).isEmpty();
         assertThat(ended.out()).last().asString().startsWith("identical: ");
         assertThat(ended.code()).isZero();
