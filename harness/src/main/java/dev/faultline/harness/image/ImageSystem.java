@@ -9,9 +9,11 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.cluster.docker.GuestCheck;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.internal.HasPidNamespaces;
+import dev.faultline.harness.cluster.internal.NamedImage;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.system.Action;
@@ -145,9 +147,11 @@ final class ImageSystem
         if (layout.groups().size() > 1) {
             return layout.groups().stream().map(GroupSettings::name).collect(Collectors.joining(", ", "(", ")"));
         }
-        return hosts.containsKey(node)
-                ? layout.of(node.name()).guest().apply(node).image()
-                : SystemUnderTest.super.version(node);
+        if (!hosts.containsKey(node)) {
+            return SystemUnderTest.super.version(node);
+        }
+        Guest guest = layout.of(node.name()).guest().apply(node);
+        return NamedImage.of(guest, guest.image());
     }
 
     @Override

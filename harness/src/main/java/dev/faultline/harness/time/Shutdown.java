@@ -1,5 +1,6 @@
 package dev.faultline.harness.time;
 
+import dev.faultline.harness.internal.ExitTasks;
 import dev.faultline.harness.internal.TimeoutScaling;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -37,9 +38,11 @@ public final class Shutdown {
                 },
                 "ctrl-c");
         Runtime.getRuntime().addShutdownHook(hook);
+        ExitTasks.beginWork();
         try {
             return work.perform();
         } finally {
+            ExitTasks.endWork();
             over.countDown();
             unhook(hook);
         }

@@ -8,6 +8,7 @@ import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.docker.Neighbour;
+import dev.faultline.harness.cluster.internal.NamedImage;
 import dev.faultline.harness.run.internal.assertions.AssertionOutputContainer;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.function.UnaryOperator;
  * @param replica which of its containers, from 1
  */
 record AuxiliaryContainer(Service service, String project, int replica, Optional<CertificateInstaller> certificates)
-        implements Neighbour {
+        implements Neighbour, NamedImage {
 
     @Override
     public String name() {
@@ -29,6 +30,11 @@ record AuxiliaryContainer(Service service, String project, int replica, Optional
     @Override
     public String image() {
         return service.image().ready();
+    }
+
+    @Override
+    public String imageName() {
+        return service.image().name();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.faultline.compose.internal.EnvExample;
 import dev.faultline.compose.internal.PrivateVariables;
 import dev.faultline.compose.internal.Service;
 import dev.faultline.compose.internal.SharedNetwork;
+import dev.faultline.compose.internal.StackImages;
 import dev.faultline.compose.internal.Volumes;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
@@ -211,7 +212,9 @@ record ComposeFile(
         SharedNetwork network = new SharedNetwork(top, taking);
         Map<String, Service> services = new LinkedHashMap<>();
         Set<String> present = taking.stream().map(Setting::name).collect(Collectors.toSet());
-        taking.forEach(service -> services.put(service.name(), Service.of(service, volumes, given, network, present)));
+        StackImages images = new StackImages();
+        taking.forEach(
+                service -> services.put(service.name(), Service.of(service, images, volumes, given, network, present)));
         if (services.isEmpty()) {
             throw all.wrong("defines no services");
         }

@@ -64,15 +64,16 @@ final class OrderedServiceStarter implements Before {
         this.conditions = conditions;
     }
 
-    /** Builds and pulls images as the file says. */
+    /** Builds and pulls images as the file says, and returns their names. */
     List<String> images() {
-        return file.services().values().stream()
+        List<ServiceImage> made = file.services().values().stream()
                 .filter(service -> service.replicas() > 0)
                 .map(Service::image)
+                .map(ServiceImage::source)
                 .filter(ServiceImage::isMade)
-                .map(ServiceImage::ready)
-                .distinct()
                 .toList();
+        made.forEach(ServiceImage::ready);
+        return made.stream().map(ServiceImage::name).distinct().toList();
     }
 
     @Override

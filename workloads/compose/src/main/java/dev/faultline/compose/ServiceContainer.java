@@ -10,16 +10,23 @@ import dev.faultline.compose.internal.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.Guest;
+import dev.faultline.harness.cluster.internal.NamedImage;
 import dev.faultline.harness.run.internal.assertions.AssertionOutputContainer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The container that runs a service on a node. */
-record ServiceContainer(Service service, Node node, Optional<CertificateInstaller> certificates) implements Guest {
+record ServiceContainer(Service service, Node node, Optional<CertificateInstaller> certificates)
+        implements Guest, NamedImage {
 
     @Override
     public String image() {
+        return service.image().ready();
+    }
+
+    @Override
+    public String imageName() {
         return service.image().name();
     }
 

@@ -16,6 +16,7 @@ import dev.faultline.harness.cluster.internal.FenceReport;
 import dev.faultline.harness.cluster.internal.HasContainerData;
 import dev.faultline.harness.cluster.internal.HasFence;
 import dev.faultline.harness.cluster.internal.HasPidNamespaces;
+import dev.faultline.harness.cluster.internal.NamedImage;
 import dev.faultline.harness.cluster.internal.NodeAccessMode;
 import dev.faultline.harness.cluster.internal.ProxiesAuxiliaries;
 import dev.faultline.harness.cluster.internal.SharesFiles;
@@ -190,7 +191,7 @@ final class DockerCluster
     @Override
     public void start(Node node, Guest guest, Terms terms) {
         guests.start(node, guest, terms, this);
-        noteImage(node.name(), guest.image());
+        noteImage(node.name(), guest.image(), NamedImage.of(guest, guest.image()));
     }
 
     @Override
@@ -299,7 +300,7 @@ final class DockerCluster
     @Override
     public void start(Neighbour neighbour) {
         neighbours.start(neighbour, this);
-        noteImage(neighbour.name(), neighbour.image());
+        noteImage(neighbour.name(), neighbour.image(), NamedImage.of(neighbour, neighbour.image()));
     }
 
     @Override
@@ -444,11 +445,11 @@ final class DockerCluster
         return environment;
     }
 
-    private void noteImage(String container, String image) {
+    private void noteImage(String container, String image, String name) {
         InspectImageResponse inspected = containers.guestImages().of(image);
         String id = String.valueOf(inspected.getId());
         testedImages.put("content." + container, GuestImages.content(inspected));
-        testedImages.put("container." + container, id.equals(image) ? id : id + " (" + image + ")");
+        testedImages.put("container." + container, id.equals(name) ? id : id + " (" + name + ")");
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.ContainerLogReader;
 import dev.faultline.harness.cluster.internal.FollowedLog;
+import dev.faultline.harness.cluster.internal.NamedImage;
 import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
@@ -121,7 +122,9 @@ final class GuestContainers {
                 ContainerExec.postRestart(client, container.id(), node.toString(), guest.postStart());
             }
         } catch (DockerException e) {
-            throw new ProviderException(guest.image() + " does not start on " + node + ": " + DockerErrorText.of(e), e);
+            throw new ProviderException(
+                    NamedImage.of(guest, guest.image()) + " does not start on " + node + ": " + DockerErrorText.of(e),
+                    e);
         }
     }
 
@@ -317,7 +320,7 @@ final class GuestContainers {
         // Use the ID, because the name may move to another image and all nodes must run the same one.
         CreateContainerCmd command = client.createContainerCmd(Objects.requireNonNull(image.getId()));
         guest.configure(command, node, cluster);
-        ReservedPortAndUserCheck.refuse(guest.image(), shipped, command);
+        ReservedPortAndUserCheck.refuse(NamedImage.of(guest, guest.image()), shipped, command);
         Optional<GuestDiskMounter> disk = GuestDiskMounter.under(terms.data(), node);
         disk.ifPresent(any -> any.putBefore(command, shipped));
         Duration checkInterval = GuestCheck.minInterval(command, shipped);

@@ -3,7 +3,6 @@ package dev.faultline.harness.cluster.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Image;
 import dev.faultline.harness.cluster.internal.ImagePull;
 import dev.faultline.harness.internal.Digests;
 import java.nio.charset.StandardCharsets;
@@ -17,13 +16,15 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The images of one cluster's guests and neighbours. Each is looked up once and kept under a tag of the cluster's own, because a build
- * or a pull may move its name, and the containerd image store then deletes the old image even while containers use it.
+ * The images of one cluster's guests and neighbours. Each is looked up once. One that is given by name is kept under a
+ * tag of the cluster's own, because a build or a pull may move its name, and the containerd image store then deletes the
+ * old image even while containers use it.
  */
 final class GuestImages {
-    private static final String REPOSITORY = "faultline/run";
+    static final String REPOSITORY = "faultline/run";
 
     /** Podman puts a registry's name before the repository. */
     private static final Pattern KEPT = Pattern.compile("(?:[^/]+/)?" + REPOSITORY + ":(faultline-.+)\\.\\d+");
@@ -54,19 +55,29 @@ final class GuestImages {
         this.network = network;
     }
 
-    /** The tags that clusters have on the engine, each with the name of its cluster's network. */
-    static Map<String, String> tagsOfAllClusters(DockerClient client) {
+    /** The tags in our repository, of clusters and of {@link HeldImages}. */
+    static List<String> allTags(DockerClient client) {
+        return client.listImagesCmd().withReferenceFilter(REPOSITORY).exec().stream()
+                .flatMap(image -> Stream.of(Objects.requireNonNullElse(image.getRepoTags(), new String[0])))
+                .filter(tag -> tag.startsWith(REPOSITORY + ":") || tag.contains("/" + REPOSITORY + ":"))
+                .toList();
+    }
+
+    /** Those of the tags that belong to clusters, each with the name of its cluster's network. */
+    static Map<String, String> tagsOfClusters(List<String> tags) {
         Map<String, String> networks = new TreeMap<>();
-        for (Image image :
-                client.listImagesCmd().withReferenceFilter(REPOSITORY).exec()) {
-            for (String tag : Objects.requireNonNullElse(image.getRepoTags(), new String[0])) {
-                Matcher kept = KEPT.matcher(tag);
-                if (kept.matches()) {
-                    networks.put(tag, kept.group(1));
-                }
+        for (String tag : tags) {
+            Matcher kept = KEPT.matcher(tag);
+            if (kept.matches()) {
+                networks.put(tag, kept.group(1));
             }
         }
         return networks;
+    }
+
+    /** An ID or a digest cannot move. Such an image may have no tag, and removing ours would then delete it. */
+    static boolean isIdOrDigest(String image) {
+        return ID_OR_DIGEST.matcher(image).matches();
     }
 
     /** The tags that this cluster has asked for. */
@@ -81,8 +92,7 @@ final class GuestImages {
 
     private InspectImageResponse keep(String image) {
         InspectImageResponse present = required(client, image);
-        // An id or a digest cannot move. Such an image may have no tag, and removing ours would then delete it.
-        if (ID_OR_DIGEST.matcher(image).matches()) {
+        if (isIdOrDigest(image)) {
             return present;
         }
         String tag = nextTag();

@@ -1,7 +1,6 @@
 package dev.faultline.harness.cluster.docker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.BuildImageResultCallback;
@@ -20,13 +19,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Builds an image from a directory with a Dockerfile. Docker's cache avoids a rebuild unless something has changed.
+ * The engine keeps each image whose ID is returned here until this process exits, even if its name moves.
  *
  * <p><b>Internal.</b> This type is public only for use by other Faultline packages. Do not use it in new code.
  */
@@ -52,18 +54,45 @@ public final class ImageBuild {
             throw new BadInputException("dockerfile: no Dockerfile in " + folder);
         }
         Map<String, String> proxies = proxies(System.getenv());
-        return DockerCliEndpoint.of("docker").isPresent() ? byCommand(folder, proxies) : byEngine(folder, proxies);
+        // This tag outlives the process, and keeps the image for the cache of the next build.
+        String lasting = "faultline/dockerfile:"
+                + UUID.nameUUIDFromBytes(context(folder).toString().getBytes(UTF_8));
+        return holdTagged(tag -> {
+            if (DockerCliEndpoint.of("docker").isPresent()) {
+                byCommand(folder, List.of(tag, lasting), proxies);
+            } else {
+                byEngine(folder, List.of(tag, lasting), proxies);
+            }
+        });
+    }
+
+    /**
+     * Returns the ID of the image that another build makes.
+     *
+     * @param build gives its image the tag that it receives, which no other process uses
+     */
+    public static String holdTagged(Consumer<String> build) {
+        return HeldImages.hold(Engine.client(), build);
+    }
+
+    /**
+     * Returns the ID of the image that has this name now.
+     *
+     * @throws ProviderException with a one-line message if it is not present and cannot be pulled
+     */
+    public static String hold(String image) {
+        return HeldImages.hold(Engine.client(), image);
+    }
+
+    private static Path context(Path folder) {
+        return folder.toAbsolutePath().normalize();
     }
 
     /** The command uses BuildKit where it can, which {@code COPY --chmod} and the like need. The engine's API has the classic builder only. */
-    private static String byCommand(Path folder, Map<String, String> proxies) {
-        Path context = folder.toAbsolutePath().normalize();
-        // With the containerd image store, --iidfile may give a digest that the engine does not know.
-        String tag = "faultline/dockerfile:"
-                + UUID.nameUUIDFromBytes(context.toString().getBytes(UTF_8));
+    private static void byCommand(Path folder, List<String> tags, Map<String, String> proxies) {
         try {
-            ProcessBuilder build =
-                    new ProcessBuilder(BuildExport.toEngine(List.of("docker", "build", "--force-rm", "--tag", tag)));
+            ProcessBuilder build = new ProcessBuilder(BuildExport.toEngine(List.of("docker", "build", "--force-rm")));
+            tags.forEach(tag -> build.command().addAll(List.of("--tag", tag)));
             // By name only: a proxy's address may hold a password, and other users see command lines.
             proxies.keySet().forEach(name -> build.command().addAll(List.of("--build-arg", name)));
             build.environment().putAll(proxies);
@@ -71,7 +100,7 @@ public final class ImageBuild {
             if (needsHostNetwork(proxies)) {
                 build.command().add("--network=host");
             }
-            build.command().add(context.toString());
+            build.command().add(context(folder).toString());
             Shell.Result result = ShortProcess.run(build.redirectErrorStream(true), TimeoutScaling.IMAGE)
                     .result();
             if (!result.ok()) {
@@ -82,8 +111,7 @@ public final class ImageBuild {
                                 : lastLines(result.out()),
                         null);
             }
-            return requireNonNull(Engine.client().inspectImageCmd(tag).exec().getId());
-        } catch (IOException | DockerException e) {
+        } catch (IOException e) {
             throw failed(folder, e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -99,9 +127,10 @@ public final class ImageBuild {
         return String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
     }
 
-    private static String byEngine(Path folder, Map<String, String> proxies) {
+    private static void byEngine(Path folder, List<String> tags, Map<String, String> proxies) {
         BuildImageCmd build = Engine.client()
-                .buildImageCmd(folder.toAbsolutePath().normalize().toFile())
+                .buildImageCmd(context(folder).toFile())
+                .withTags(Set.copyOf(tags))
                 .withRemove(true)
                 .withForcerm(true);
         proxies.forEach(build::withBuildArg);
@@ -110,7 +139,7 @@ public final class ImageBuild {
         }
         ErrorRecorder output = new ErrorRecorder();
         try {
-            return build.exec(output).awaitImageId();
+            build.exec(output).awaitImageId();
         } catch (DockerClientException | DockerException e) {
             throw failed(folder, output.error.isEmpty() ? DockerErrorText.of(e) : output.error, e);
         }

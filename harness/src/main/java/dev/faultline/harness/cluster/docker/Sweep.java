@@ -7,6 +7,8 @@ import com.github.dockerjava.api.model.Network;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.docker.ResourceRemover.Resource;
 import dev.faultline.harness.store.TemporaryFolder;
+import dev.faultline.harness.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +41,8 @@ public final class Sweep {
 
     static List<String> run(DockerClient client, OwnerLabel observer) {
         // In this order: a run makes its network before its tags and its containers.
-        Map<String, String> tags = GuestImages.tagsOfAllClusters(client);
+        List<String> allTags = GuestImages.allTags(client);
+        Map<String, String> tags = GuestImages.tagsOfClusters(allTags);
         List<Network> networks = client.listNetworksCmd()
                 .withFilter("label", List.of(OwnerLabel.LABEL))
                 .exec();
@@ -66,11 +69,15 @@ public final class Sweep {
                 .map(volume -> new Resource(volume.getName(), volume.getName()))
                 .toList();
 
-        // A tag can have no labels, so it lives as long as its cluster's network.
+        // A tag can have no labels, so that of a cluster lives as long as the cluster's network.
         networks.stream()
                 .filter(network -> !isDead(network.getLabels(), running, observer))
                 .forEach(living -> tags.values().removeIf(living.getName()::equals));
-        List<String> deadTags = List.copyOf(tags.keySet());
+        List<String> deadTags = new ArrayList<>(tags.keySet());
+        Instant now = Clock.system().wall();
+        allTags.stream()
+                .filter(tag -> HeldImages.isAbandoned(tag, running, observer, now))
+                .forEach(deadTags::add);
 
         List<String> failures =
                 new ArrayList<>(ResourceRemover.remove(client, deadContainers, deadNetworks, deadVolumes));

@@ -9,12 +9,9 @@ import dev.faultline.harness.cluster.internal.ImagePull;
 import dev.faultline.harness.internal.TimeoutScaling;
 import java.io.File;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /** Does the work of a {@code docker} command through the engine's API, on a machine without that command. */
 record DockerImageApi(DockerImageCli command) {
@@ -23,12 +20,12 @@ record DockerImageApi(DockerImageCli command) {
 
     /** Returns why it failed; empty if it succeeded. */
     Optional<String> run() {
-        String subject = command.words().get(command.words().size() - 1);
+        String subject = command.subject();
         try {
             return switch (command.words().get(1)) {
                 case "build" -> build(new File(subject));
                 case "pull" -> {
-                    ImagePull.run(DockerProvider.client(), subject, option("--platform"), progress -> {});
+                    ImagePull.run(DockerProvider.client(), subject, command.option("--platform"), progress -> {});
                     yield Optional.empty();
                 }
                 default ->
@@ -45,7 +42,7 @@ record DockerImageApi(DockerImageCli command) {
     }
 
     private Optional<String> build(File context) {
-        File dockerfile = option("--file").map(File::new).orElseGet(() -> new File(context, "Dockerfile"));
+        File dockerfile = command.dockerfilePath();
         if (!dockerfile.isFile()
                 || !dockerfile.toPath().normalize().startsWith(context.toPath().normalize())) {
             return Optional.of("without the docker command, a build needs a directory that contains its Dockerfile");
@@ -54,42 +51,18 @@ record DockerImageApi(DockerImageCli command) {
                 .buildImageCmd()
                 .withBaseDirectory(context)
                 .withDockerfile(dockerfile)
-                .withTags(Set.copyOf(options("--tag")))
+                .withTags(Set.copyOf(command.options("--tag")))
                 .withForcerm(true)
                 .withNoCache(command.words().contains("--no-cache"))
                 .withPull(command.words().contains("--pull"))
-                .withCacheFrom(Set.copyOf(options("--cache-from")))
-                .withLabels(pairs("--label"));
-        option("--platform").ifPresent(build::withPlatform);
-        option("--target").ifPresent(build::withTarget);
-        option("--network").ifPresent(build::withNetworkMode);
-        option("--shm-size").map(Long::valueOf).ifPresent(build::withShmsize);
-        pairs("--build-arg").forEach(build::withBuildArg);
+                .withCacheFrom(Set.copyOf(command.options("--cache-from")))
+                .withLabels(command.pairs("--label"));
+        command.option("--platform").ifPresent(build::withPlatform);
+        command.option("--target").ifPresent(build::withTarget);
+        command.option("--network").ifPresent(build::withNetworkMode);
+        command.option("--shm-size").map(Long::valueOf).ifPresent(build::withShmsize);
+        command.pairs("--build-arg").forEach(build::withBuildArg);
         build.start().awaitImageId(TimeoutScaling.IMAGE.toSeconds(), TimeUnit.SECONDS);
         return Optional.empty();
-    }
-
-    /** A name without a value takes it from the command's environment. */
-    private Map<String, String> pairs(String option) {
-        Map<String, String> pairs = new TreeMap<>();
-        for (String pair : options(option)) {
-            String[] parts = pair.split("=", 2);
-            pairs.put(
-                    parts[0],
-                    parts.length == 2 ? parts[1] : command.environment().getOrDefault(pair, ""));
-        }
-        return pairs;
-    }
-
-    private Optional<String> option(String name) {
-        return options(name).stream().findFirst();
-    }
-
-    private List<String> options(String name) {
-        List<String> words = command.words();
-        return IntStream.range(1, words.size())
-                .filter(i -> words.get(i - 1).equals(name))
-                .mapToObj(words::get)
-                .toList();
     }
 }

@@ -3,7 +3,10 @@ package dev.faultline.compose.internal;
 import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.internal.BuildExport;
 import dev.faultline.harness.cluster.internal.ShortProcess;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A {@code docker} command that finds, pulls or builds an image.
@@ -54,6 +59,63 @@ public record DockerImageCli(List<String> words, Map<String, String> environment
         return ARCHITECTURES.getOrDefault(name, name);
     }
 
+    boolean isBuild() {
+        return words.get(1).equals("build");
+    }
+
+    boolean isPull() {
+        return words.get(1).equals("pull");
+    }
+
+    /** The image's name, or the context of a build. */
+    String subject() {
+        return words.get(words.size() - 1);
+    }
+
+    /** The same build, which gives its image one more name. */
+    DockerImageCli withTag(String tag) {
+        List<String> longer = new ArrayList<>(words);
+        longer.addAll(2, List.of("--tag", tag));
+        return new DockerImageCli(longer, environment, input, expected);
+    }
+
+    File dockerfilePath() {
+        return option("--file").map(File::new).orElseGet(() -> new File(subject(), "Dockerfile"));
+    }
+
+    /** The text of a build's Dockerfile; empty if the context is remote, or if the build will report it as unreadable. */
+    String dockerfile() {
+        if (!input.isEmpty() || !new File(subject()).isDirectory()) {
+            return input;
+        }
+        try {
+            return new String(Files.readAllBytes(dockerfilePath().toPath()), StandardCharsets.UTF_8);
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    /** A name without a value takes it from the command's environment. */
+    Map<String, String> pairs(String option) {
+        Map<String, String> pairs = new TreeMap<>();
+        for (String pair : options(option)) {
+            String[] parts = pair.split("=", 2);
+            pairs.put(parts[0], parts.length == 2 ? parts[1] : environment.getOrDefault(pair, ""));
+        }
+        return pairs;
+    }
+
+    Optional<String> option(String name) {
+        return options(name).stream().findFirst();
+    }
+
+    List<String> options(String name) {
+        return IntStream.range(1, words.size())
+                .filter(i -> words.get(i - 1).equals(name))
+                .mapToObj(words::get)
+                .toList();
+    }
+
     /** BuildKit prints steps with the values of build arguments, which may be passwords. */
     String withoutArguments(String output) {
         String text = output;
@@ -76,8 +138,8 @@ public record DockerImageCli(List<String> words, Map<String, String> environment
      * @param engine the variables that select the engine
      */
     Optional<String> run(Map<String, String> engine, Duration limit) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(words.get(1).equals("build") ? BuildExport.toEngine(words) : words)
-                .redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(isBuild() ? BuildExport.toEngine(words) : words).redirectErrorStream(true);
         builder.environment().putAll(environment);
         builder.environment().putAll(engine);
         Shell.Result result =

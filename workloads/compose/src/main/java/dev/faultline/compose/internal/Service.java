@@ -37,12 +37,17 @@ public record Service(
      * @throws IllegalArgumentException in one line that names file, line and setting
      */
     public static Service of(
-            Setting service, Volumes volumes, ConfigsAndSecrets given, SharedNetwork network, Set<String> present) {
+            Setting service,
+            StackImages images,
+            Volumes volumes,
+            ConfigsAndSecrets given,
+            SharedNetwork network,
+            Set<String> present) {
         ServiceKeyValidator.check(service);
         Mounts mounts = Mounts.of(service, volumes, given);
         return new Service(
                 service,
-                ServiceImage.of(service),
+                ServiceImage.of(service, images),
                 ResourceLimits.replicas(service),
                 ServicePorts.of(service),
                 DependsOnCondition.of(service, present),

@@ -4,10 +4,7 @@ import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.internal.Problem;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.cluster.docker.DockerProvider;
 import dev.faultline.harness.cluster.docker.Guests;
-import dev.faultline.harness.internal.TimeoutScaling;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,16 +65,16 @@ public final class ServiceImage {
 
     private final String name;
     private final List<DockerImageCli> attempts;
+    private final StackImages stack;
 
-    private boolean ready;
-
-    private ServiceImage(String name, List<DockerImageCli> attempts) {
+    private ServiceImage(String name, List<DockerImageCli> attempts, StackImages stack) {
         this.name = name;
         this.attempts = attempts;
-        this.ready = attempts.isEmpty();
+        this.stack = stack;
     }
 
-    static ServiceImage of(Setting service) {
+    /** Reads the image of a service, and adds it to those of its file. */
+    static ServiceImage of(Setting service, StackImages stack) {
         // An unset variable leaves a setting empty, which Compose takes as absent.
         Optional<Setting> image = service.get("image")
                 .filter(name -> !name.text().isEmpty() || service.get("build").isEmpty());
@@ -107,19 +104,24 @@ public final class ServiceImage {
             attempts.addAll(pull);
         }
         build.ifPresent(how -> attempts.add(build(how, name, platform)));
-        return new ServiceImage(name, List.copyOf(attempts));
+        ServiceImage read = new ServiceImage(name, List.copyOf(attempts), stack);
+        stack.add(read);
+        return read;
     }
 
-    /** Pulls the missing images of these services in parallel, except those that one of them builds or must not pull. */
+    /**
+     * Pulls the missing images of these services in parallel, except those that one of them builds or must not pull.
+     * Those that need nothing else are resolved at once, so that their names may move during the builds.
+     */
     public static void pullMissing(Collection<Service> services, Consumer<String> progress) {
         Map<String, Service> byImage = new LinkedHashMap<>();
         services.stream()
                 .filter(service -> service.replicas() > 0)
-                .forEach(service -> byImage.putIfAbsent(service.image().shortName(), service));
+                .forEach(service -> byImage.putIfAbsent(shortName(service.image().name), service));
         services.stream()
                 .filter(service -> service.at().get("build").isPresent()
                         || given(service.at(), "pull_policy").equals(Optional.of("never")))
-                .forEach(service -> byImage.remove(service.image().shortName()));
+                .forEach(service -> byImage.remove(shortName(service.image().name)));
         AllAtOnce.each(List.copyOf(byImage.keySet()), name -> {
             Service service = Objects.requireNonNull(byImage.get(name));
             try {
@@ -129,11 +131,14 @@ public final class ServiceImage {
                     throw e;
                 }
             }
+            if (!service.image().source().isMade()) {
+                service.image().ready();
+            }
         });
     }
 
-    /** Its name without the parts that Docker assumes. */
-    private String shortName() {
+    /** A name without the parts that Docker assumes. */
+    static String shortName(String name) {
         return name.replaceAll("^(?:docker\\.io/)?(?:library/)?|:latest$", "");
     }
 
@@ -227,6 +232,19 @@ public final class ServiceImage {
         return !attempts.isEmpty();
     }
 
+    boolean isBuilt() {
+        return attempts.stream().anyMatch(DockerImageCli::isBuild);
+    }
+
+    boolean isAlwaysPulled() {
+        return isMade() && attempts.get(0).isPull();
+    }
+
+    /** This image, or that of the service that builds or pulls it under the same name. */
+    public ServiceImage source() {
+        return stack.sourceOf(this);
+    }
+
     public String name() {
         return name;
     }
@@ -237,38 +255,11 @@ public final class ServiceImage {
     }
 
     /**
-     * Builds or pulls the image if necessary, and returns its name.
+     * Builds or pulls the image if necessary, and returns its ID, which is the same in every call.
      *
      * @throws IllegalStateException with the end of the command's output if that fails
      */
-    public synchronized String ready() {
-        if (!ready) {
-            prepare();
-            ready = true;
-        }
-        return name;
-    }
-
-    private void prepare() {
-        String failure = "";
-        for (DockerImageCli attempt : attempts) {
-            Optional<String> failed = run(attempt);
-            if (failed.isEmpty()) {
-                return;
-            }
-            failure = failed.get();
-        }
-        throw new IllegalStateException("image " + name + ": " + failure);
-    }
-
-    private Optional<String> run(DockerImageCli attempt) {
-        try {
-            return attempt.run(DockerProvider.commandVariables(), TimeoutScaling.IMAGE);
-        } catch (IOException noCommand) {
-            return new DockerImageApi(attempt).run();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while " + name + " was prepared", e);
-        }
+    public String ready() {
+        return stack.id(this);
     }
 }

@@ -48,7 +48,7 @@ class ServiceImageTest {
                         + " inspect --format {{.Id}} db, else docker build --force-rm --tag db git@a:b",
             })
     void is_built_or_pulled_as_the_file_says(String service, String command) {
-        ServiceImage image = ServiceImage.of(YamlFile.parse(service, "a.yaml", text -> text));
+        ServiceImage image = ServiceImage.of(YamlFile.parse(service, "a.yaml", text -> text), new StackImages());
 
         assertThat(image.attempts().stream()
                         .map(attempt -> String.join(" ", attempt.words()))
@@ -60,7 +60,7 @@ class ServiceImageTest {
     void build_arguments_stay_off_the_command_line_unless_docker_itself_would_obey_them() {
         String service = "{image: db, build: {context: 'git@a:b', args: {TOKEN: hush, DOCKER_HOST: other}}}";
 
-        DockerImageCli build = ServiceImage.of(YamlFile.parse(service, "a.yaml", text -> text))
+        DockerImageCli build = ServiceImage.of(YamlFile.parse(service, "a.yaml", text -> text), new StackImages())
                 .attempts()
                 .get(0);
 
