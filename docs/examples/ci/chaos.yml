@@ -13,3 +13,6 @@ jobs:
       - uses: OWNER/faultline/.github/actions/run@main
         with:
           arguments: compose.yaml
+        env:
+          # The text of the file variables.env, if init has written one.
+          FAULTLINE_SECRETS: ${{ secrets.FAULTLINE_SECRETS }}

@@ -17,3 +17,6 @@ jobs:
         with:
           command: nightly
           arguments: compose.yaml --budget 2h
+        env:
+          # The text of the file variables.env, if init has written one.
+          FAULTLINE_SECRETS: ${{ secrets.FAULTLINE_SECRETS }}

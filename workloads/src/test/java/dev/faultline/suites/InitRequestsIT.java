@@ -60,7 +60,7 @@ class InitRequestsIT {
         Terminal.Ended ended = Terminal.run("init", file.toString(), "--requests", requests.toString(), "--check");
 
         assertThat(ended.code()).as("%s", ended).isZero();
-        assertThat(Files.readString(file)).contains("calls: [journal]", "GET /notes/{new_id}", "${TEST_PASSWORD:?}");
+        assertThat(Files.readString(file)).contains("calls: [journal]", "GET /notes/{new_id}", "${TEST_PASSWORD:-?}");
         assertThat(Files.readString(file) + ended).doesNotContain("esame");
         Matcher forWrite = Pattern.compile("(\\d+) s more for each write").matcher(ended.toString());
         assertThat(forWrite.find()).as("%s", ended).isTrue();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.faultline.cli.Main;
 import dev.faultline.cli.Terminal;
+import dev.faultline.harness.internal.PrivateDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -78,7 +79,7 @@ class RecordIT {
                 """.formatted(toolPort, web.getLocalPort())
                     .replace("IMAGE", TutorialIT.baseImage()));
         }
-        har = folder.resolve("faultline-recordings/requests-1.har");
+        har = PrivateDirectory.ofUser().project(folder).path().resolve("requests-1.har");
     }
 
     private static ServerSocket freePort() throws IOException {
@@ -100,6 +101,7 @@ class RecordIT {
         assertThat(Files.readString(file) + recorded + derived)
                 .contains("POST /notes")
                 .doesNotContain("sesame");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("compose.yaml", "web.pl", "login.json");
 
         Terminal.Ended run = Terminal.run(
                 "run", "--system=" + file, "--time-limit=3s", "--rate=20", "--results=" + folder.resolve("results"));

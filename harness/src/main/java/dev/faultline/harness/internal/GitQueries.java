@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -17,18 +16,11 @@ public final class GitQueries {
 
     /** The commit that is checked out. */
     public static Optional<String> head(Path project) {
-        return output(project, 0, "rev-parse", "--verify", "HEAD");
+        return output(project, "rev-parse", "--verify", "HEAD");
     }
 
-    /** Whether the file is in a repository, and is tracked or not ignored. */
-    public static boolean wouldCommit(Path file) {
-        Path whole = file.toAbsolutePath();
-        return output(Objects.requireNonNull(whole.getParent()), 1, "check-ignore", "--", "./" + whole.getFileName())
-                .isPresent();
-    }
-
-    /** Empty unless Git exits with this code. */
-    private static Optional<String> output(Path folder, int code, String... arguments) {
+    /** Empty if Git fails. */
+    private static Optional<String> output(Path folder, String... arguments) {
         List<String> command = new ArrayList<>(List.of("git", "-C", folder.toString()));
         command.addAll(List.of(arguments));
         try {
@@ -36,7 +28,7 @@ public final class GitQueries {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
-                return git.waitFor(SECONDS_MAX, TimeUnit.SECONDS) && git.exitValue() == code
+                return git.waitFor(SECONDS_MAX, TimeUnit.SECONDS) && git.exitValue() == 0
                         ? Optional.of(new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                         : Optional.empty();
             } finally {

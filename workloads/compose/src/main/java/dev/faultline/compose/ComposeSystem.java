@@ -168,6 +168,7 @@ public final class ComposeSystem {
                 .map(given -> written.withAssertionsIn(given.services()))
                 .orElse(written);
         SecretFinder secrets = SecretFinder.of(file, sources);
+        DotEnv.requirePrivateVariables(file, secrets.asWritten());
         DeclaredChecks.requireOwnVariables(file.top(), secrets.asWritten(), file.missing());
         FaultlineSection settings = FaultlineSection.of(file, secrets);
         OutsideSetting.require(settings.outside(), file.services().values());

@@ -1,16 +1,24 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.internal.PrivateVariables;
 import dev.faultline.compose.yaml.EnvFile;
+import dev.faultline.compose.yaml.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The variables that a project gets from its {@code .env} file, or from the files that {@code COMPOSE_ENV_FILES} names instead. */
+/**
+ * The variables that a project gets from env files: from {@code .env}, or the files that {@code COMPOSE_ENV_FILES} names
+ * instead, and from its private one.
+ */
 final class DotEnv {
     private DotEnv() {}
 
@@ -33,7 +41,7 @@ final class DotEnv {
         return known;
     }
 
-    static List<Path> files(Path folder, Map<String, String> environment) {
+    private static List<Path> files(Path folder, Map<String, String> environment) {
         String named = environment.getOrDefault("COMPOSE_ENV_FILES", "");
         if (!named.isEmpty()) {
             return List.of(named.split(",")).stream().map(folder::resolve).toList();
@@ -42,5 +50,33 @@ final class DotEnv {
         boolean disabled =
                 environment.getOrDefault("COMPOSE_DISABLE_ENV_FILE", "").matches("(?i)1|t|true");
         return disabled || !Files.isRegularFile(dotEnv) ? List.of() : List.of(dotEnv);
+    }
+
+    /**
+     * Rejects a section whose {@link PrivateVariables} are not all set, because its client would send question marks.
+     *
+     * @param written the file before its variables were filled in
+     * @throws IllegalArgumentException with one line that names each variable without a value
+     */
+    static void requirePrivateVariables(ComposeFile file, Optional<Setting> written) {
+        Set<String> missing = new LinkedHashSet<>();
+        SecretCandidate.map(file.top(), written, value -> {
+            String text = value.setting().text();
+            // The section with which init and record start the stack is not the written one, and has no question mark.
+            if (value.path().get(0).equals(ComposeFile.SECTION) && text.contains("?")) {
+                missing.addAll(PrivateVariables.namesIn(value.written()));
+            }
+            return text;
+        });
+        missing.removeIf(
+                name -> !file.project().variables().getOrDefault(name, "").isEmpty());
+        if (!missing.isEmpty()) {
+            throw file.top()
+                    .need(ComposeFile.SECTION)
+                    .wrong("needs a value for " + String.join(", ", missing) + "; set "
+                            + (missing.size() == 1 ? "it" : "them") + ", or copy the file that init wrote into "
+                            + PrivateVariables.VARIABLE + " or to "
+                            + new PrivateVariables(file.project().folder()).file());
+        }
     }
 }

@@ -76,12 +76,9 @@ public final class ObservedSection {
         return requests;
     }
 
-    /** The file from which Compose takes the project's variables. */
-    public Path envFile() {
-        Path folder = file.project().folder();
-        return DotEnv.files(folder, environment).stream()
-                .reduce((earlier, later) -> later)
-                .orElse(folder.resolve(".env"));
+    /** The project's directory. */
+    public Path folder() {
+        return sources.folder();
     }
 
     /** The ports that the services with replicas publish. Those with a stated host port come first. */

@@ -3,7 +3,6 @@ package dev.faultline.compose.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.compose.yaml.EnvFile;
-import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.internal.PrivateDirectory;
 import dev.faultline.harness.internal.files.SafeFiles;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The values that {@code init} has kept out of a project's Compose file. They are in an env file in the user's private
@@ -89,31 +87,5 @@ public final class PrivateVariables {
         return '"'
                 + value.replaceAll("[\\\\\"$]", "\\\\$0").replace("\r", "\\r").replace("\n", "\\n")
                 + '"';
-    }
-
-    /**
-     * @param section Faultline's section before its variables were filled in
-     * @throws IllegalArgumentException with one line that names each variable without a value
-     */
-    public void requireAll(Setting section) {
-        Map<String, String> known = section.project().variables();
-        List<String> missing = textsIn(section)
-                .flatMap(text -> namesIn(text).stream())
-                .distinct()
-                .filter(name -> known.getOrDefault(name, "").isEmpty())
-                .toList();
-        if (!missing.isEmpty()) {
-            throw section.wrong("needs a value for " + String.join(", ", missing) + "; set "
-                    + (missing.size() == 1 ? "it" : "them") + ", or copy the " + FILE + " that init wrote into "
-                    + VARIABLE + " or to " + file());
-        }
-    }
-
-    private static Stream<String> textsIn(Setting setting) {
-        if (setting.hasEntries() || setting.isList()) {
-            return (setting.isList() ? setting.items() : setting.entries())
-                    .stream().flatMap(PrivateVariables::textsIn);
-        }
-        return setting.isText() ? Stream.of(setting.text()) : Stream.empty();
     }
 }

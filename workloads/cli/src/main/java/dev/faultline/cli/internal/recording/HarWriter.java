@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.faultline.harness.internal.FileTrees;
+import dev.faultline.harness.internal.files.InPlaceWrites;
+import dev.faultline.harness.internal.files.SafeFiles;
+import dev.faultline.harness.internal.files.WriteFailedException;
 import dev.faultline.harness.run.Version;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -17,16 +19,19 @@ import org.jspecify.annotations.Nullable;
  * <p>An exchange that ends before an earlier one waits in a file of its own, so a long poll costs no memory.
  */
 public final class HarWriter implements AutoCloseable {
-    private static final byte[] END = "\n]}}\n".getBytes(UTF_8);
+    private static final String END = "\n]}}\n";
 
     private final Path path;
-    private final RandomAccessFile file;
     private final Path waiting;
+
+    /** Where {@link #END} begins. */
+    private long position;
+
     private long numbered;
     private long written;
     private long unrecorded;
     private boolean hasWrite;
-    private @Nullable IOException failure;
+    private @Nullable WriteFailedException failure;
 
     /**
      * What was recorded.
@@ -40,7 +45,6 @@ public final class HarWriter implements AutoCloseable {
     public HarWriter(Path path) throws IOException {
         this.path = path;
         this.waiting = Files.createTempDirectory(path.toAbsolutePath().getParent(), "waiting-");
-        this.file = new RandomAccessFile(path.toFile(), "rw");
         append("{\"log\":{\"version\":\"1.2\",\"creator\":{\"name\":\"Faultline\",\"version\":"
                 + TextNode.valueOf(Version.number()) + "},\"entries\":[");
     }
@@ -63,7 +67,7 @@ public final class HarWriter implements AutoCloseable {
         try {
             String entry = HarEntry.of(exchange).toString();
             if (exchange.number != written) {
-                Files.write(waitingFile(exchange.number), entry.getBytes(UTF_8));
+                SafeFiles.write(waitingFile(exchange.number), entry.getBytes(UTF_8));
                 return;
             }
             appendEntry(entry);
@@ -72,11 +76,15 @@ public final class HarWriter implements AutoCloseable {
                 Files.delete(next);
             }
         } catch (IOException e) {
+            failure = WriteFailedException.of(path, e);
+        } catch (WriteFailedException e) {
             failure = e;
         } catch (RuntimeException e) {
             // Later entries would wait for this one for ever. The exception's message may quote a credential.
-            failure = new IOException("request " + (exchange.number + 1) + " caused a "
-                    + e.getClass().getSimpleName());
+            failure = WriteFailedException.of(
+                    path,
+                    new IOException("request " + (exchange.number + 1) + " caused a "
+                            + e.getClass().getSimpleName()));
         }
     }
 
@@ -84,15 +92,15 @@ public final class HarWriter implements AutoCloseable {
         return waiting.resolve(number + ".json");
     }
 
-    private void appendEntry(String entry) throws IOException {
+    private void appendEntry(String entry) {
         append((written == 0 ? "\n" : ",\n") + entry);
         written++;
     }
 
-    private void append(String text) throws IOException {
-        file.write(text.getBytes(UTF_8));
-        file.write(END);
-        file.seek(file.getFilePointer() - END.length);
+    private void append(String text) {
+        byte[] end = (text + END).getBytes(UTF_8);
+        InPlaceWrites.replaceEnd(path, position, end);
+        position += end.length - END.length();
     }
 
     public synchronized Summary summary() {
@@ -101,7 +109,6 @@ public final class HarWriter implements AutoCloseable {
 
     @Override
     public synchronized void close() throws IOException {
-        file.close();
         FileTrees.delete(waiting);
         if (failure != null) {
             throw failure;

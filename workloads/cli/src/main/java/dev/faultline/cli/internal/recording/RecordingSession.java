@@ -98,7 +98,6 @@ public final class RecordingSession {
             return;
         }
         out.println("recorded " + count(recorded.requests(), "request") + " in " + recorded.file());
-        out.println("warning: this file holds your passwords, tokens and cookies, so do not share it");
         if (recorded.hasWrite()) {
             out.println("next: " + PathFormat.command("init ")
                     + Words.inShell(List.of(

@@ -6,13 +6,12 @@ import dev.faultline.cli.internal.options.ClassPathOption;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.compose.ObservedSection;
 import dev.faultline.compose.Section;
+import dev.faultline.compose.internal.PrivateVariables;
 import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.internal.init.UnresolvedProbePath;
 import dev.faultline.compose.internal.journey.DerivedClients;
 import dev.faultline.compose.internal.journey.DerivedJourney;
-import dev.faultline.compose.internal.requests.RequestFile;
 import dev.faultline.compose.internal.requests.SecretVariables;
-import dev.faultline.harness.internal.GitQueries;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.system.InitSettingsDraft;
 import java.io.IOException;
@@ -21,10 +20,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,7 +76,8 @@ public final class InitCommand implements Callable<Integer> {
             description =
                     "Like --observe, but derives a test of data from curl commands or a HAR file that log in, create"
                             + " one thing and read it. Several writes also give a journey, which tests them all."
-                            + " Secrets go to .env. The exit code is 1 if the requests do not work.")
+                            + " Values that could be credentials become variables, which are kept outside the project."
+                            + " The exit code is 1 if the requests do not work.")
     @Nullable
     Path requests;
 
@@ -203,6 +206,8 @@ public final class InitCommand implements Callable<Integer> {
     private int observe() throws IOException, InterruptedException {
         ObservedSection section = new ObservedSection(
                 file, System.getenv(), paths, Optional.ofNullable(requests), Optional.ofNullable(write));
+        PrivateVariables variables = new PrivateVariables(section.folder());
+        section.requests().ifPresent(any -> variables.requireWritable());
         section.requests().ifPresent(given -> given.leftOut().forEach(what -> System.out.println("left out " + what)));
         List<String> services = ComposeSystem.containers(file, file.toString(), System.getenv());
         StackObserver observer = section.observer();
@@ -224,17 +229,8 @@ public final class InitCommand implements Callable<Integer> {
             }
             return ExitCode.INVALID;
         }
-        Optional<SecretVariables> secrets = section.requests().map(RequestFile::variables);
         String text = section.text(stack.fences()); // This names the variables.
-        if (secrets.isPresent() && !secrets.get().unset().isEmpty()) {
-            secrets.get().saveTo(section.envFile());
-            System.out.println("added to " + section.envFile() + ", which you should not commit: "
-                    + String.join(" ", secrets.get().unset()));
-            if (GitQueries.wouldCommit(section.envFile())) {
-                System.out.println("warning: Git does not ignore " + section.envFile()
-                        + "; add it to .gitignore, and if it is tracked, run git rm --cached on it");
-            }
-        }
+        section.requests().ifPresent(given -> store(given.variables().unset(), text, variables));
         if (!section.save(stack.fences())) {
             print("not written to " + file + ", which has a section of yours:", text);
             System.out.println(
@@ -251,6 +247,26 @@ public final class InitCommand implements Callable<Integer> {
                 .forEach(System.out::println);
         observer.derived().ifPresent(clients -> clients.withoutSet().forEach(System.out::println));
         return check ? check() : next(text, observer.hasRequest());
+    }
+
+    /** Stores the section's new variables, and says how to supply all of them on another machine. */
+    private static void store(Map<String, String> added, String section, PrivateVariables variables) {
+        if (!added.isEmpty()) {
+            variables.add(added);
+        }
+        Set<String> stored = variables.read(Map.of()).keySet();
+        Map<Boolean, List<String>> byStorage =
+                PrivateVariables.namesIn(section).stream().collect(Collectors.partitioningBy(stored::contains));
+        List<String> kept = byStorage.getOrDefault(true, List.of());
+        List<String> own = byStorage.getOrDefault(false, List.of());
+        if (!kept.isEmpty()) {
+            System.out.println("kept in " + variables.file() + ", which only you can read: " + String.join(" ", kept));
+            System.out.println("in CI, store that file's text as a secret, and pass it in the variable "
+                    + PrivateVariables.VARIABLE);
+        }
+        if (!own.isEmpty()) {
+            System.out.println("in CI, set your own variables too: " + String.join(" ", own));
+        }
     }
 
     private static void print(String heading, String section) {

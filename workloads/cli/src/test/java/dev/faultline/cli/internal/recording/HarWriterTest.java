@@ -34,7 +34,7 @@ class HarWriterTest extends ProxyOnLoopback {
                 .map(url -> url.replaceFirst(".*/", ""))
                 .containsExactly("slow", "quick", "poll", "last");
         assertThat(each(entries, "/response/status")).containsExactly("204", "204", "0", "204");
-        assertThat(file.getParent().toFile().list()).containsExactlyInAnyOrder(".gitignore", "requests-1.har");
+        assertThat(file.getParent().toFile().list()).containsExactly("requests-1.har");
     }
 
     @Test

@@ -78,8 +78,7 @@ abstract class ProxyOnLoopback {
     }
 
     void forward() throws IOException {
-        har = new HarWriter(
-                RecordingFolder.beside(folder.resolve("compose.yaml")).newFile());
+        har = new HarWriter(RecordingFolder.of(folder).newFile());
         proxy.forward(services(), har);
     }
 

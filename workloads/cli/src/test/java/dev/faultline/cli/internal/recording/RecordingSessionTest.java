@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.faultline.harness.internal.PrivateDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,9 +34,9 @@ class RecordingSessionTest extends ProxyOnLoopback {
     @BeforeEach
     void createSession() throws IOException {
         compose = Files.createDirectory(folder.resolve("my app")).resolve("compose.yaml");
-        recordings = compose.resolveSibling("faultline-recordings");
+        recordings = PrivateDirectory.ofUser().project(compose.getParent()).path();
         session = new RecordingSession(
-                proxy, List.of(port), RecordingFolder.beside(compose), new PrintStream(printed, true, UTF_8));
+                proxy, List.of(port), RecordingFolder.of(compose.getParent()), new PrintStream(printed, true, UTF_8));
     }
 
     /** The test sends the request itself, while the command waits for a file. */
@@ -61,18 +62,16 @@ class RecordingSessionTest extends ProxyOnLoopback {
     }
 
     @Test
-    void it_writes_a_new_private_file_that_git_ignores_and_prints_a_warning_and_the_next_command() throws Exception {
+    void it_writes_a_new_private_file_outside_the_project_and_prints_its_path_and_the_next_command() throws Exception {
         Path earlier = Files.writeString(recordings.resolve("requests-1.har"), "earlier");
         Path file = recordings.resolve("requests-2.har");
 
         assertThat(record("POST", 0))
                 .endsWith(
-                        "recorded 1 request in " + file,
-                        "warning: this file holds your passwords, tokens and cookies, so do not share it",
-                        "next: ./faultline init '" + compose + "' --requests '" + file + "'");
+                        "recorded 1 request in " + file, "next: ./faultline init '" + compose + "' --requests " + file);
         assertThat(session.exitCode()).isZero();
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(recordings.resolve(".gitignore")).hasContent("*");
+        assertThat(compose.getParent()).isEmptyDirectory();
         assertThat(earlier).hasContent("earlier");
     }
 
@@ -99,7 +98,7 @@ class RecordingSessionTest extends ProxyOnLoopback {
 
         assertThat(conclusion()).last().asString().startsWith("FAILED  no request was recorded");
         assertThat(session.exitCode()).isOne();
-        assertThat(recordings.toFile().list()).containsExactly(".gitignore");
+        assertThat(recordings).isEmptyDirectory();
     }
 
     @Test
@@ -107,7 +106,7 @@ class RecordingSessionTest extends ProxyOnLoopback {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> session.record(services(), URL, List.of("echo hello")))
                 .withMessageMatching("COMMAND: cannot run echo hello; .* sh -c");
-        assertThat(recordings.toFile().list()).containsExactly(".gitignore");
+        assertThat(recordings).isEmptyDirectory();
     }
 
     @Test

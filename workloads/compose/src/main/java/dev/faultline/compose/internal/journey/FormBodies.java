@@ -3,6 +3,7 @@ package dev.faultline.compose.internal.journey;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.compose.internal.requests.Captures;
+import dev.faultline.compose.internal.requests.ReadableText;
 import dev.faultline.compose.internal.requests.RecordedRequest;
 import dev.faultline.compose.internal.requests.RequestField;
 import dev.faultline.compose.internal.requests.SecretVariables;
@@ -49,7 +50,7 @@ final class FormBodies {
                 .filter(plain -> !fields.isEmpty());
     }
 
-    /** The key {@code form} of the request's step, with variables in place of secrets, unless that would change the form. */
+    /** The key {@code form} of the request's step, with variables in place of secrets, unless that would change the form or show a name that could be a credential. */
     static Optional<Map<String, Object>> declared(RecordedRequest request, Optional<SecretVariables> variables) {
         List<RequestField> fields = RequestField.in(request).stream()
                 .filter(field -> field.start() > request.targetEnd())
@@ -61,6 +62,7 @@ final class FormBodies {
         if (!request.hasType(RecordedRequest.FORM)
                 || fields.size() != request.body().split("&", -1).length
                 || fields.stream().map(RequestField::name).distinct().count() != runs
+                || !fields.stream().map(RequestField::name).allMatch(ReadableText::isReadable)
                 || request.body().matches("(?is).*%5C.*|.*%7B\\w+%7D.*")
                 || Secret.decoded(request.body())
                         .filter(text -> text.indexOf('\uFFFD') < 0)
@@ -69,12 +71,8 @@ final class FormBodies {
         }
         Map<String, List<String>> values = new LinkedHashMap<>();
         for (RequestField field : fields) {
-            String value = variables
-                    .map(all -> all.hide(
-                            field.name(),
-                            field.decoded(),
-                            field.isSecret() || all.isCredential(field.name(), field.text())))
-                    .orElse(field.decoded());
+            String value =
+                    variables.map(all -> all.hide(field, field.decoded())).orElse(field.decoded());
             values.computeIfAbsent(Secret.decoded(field.name()).orElseThrow(), any -> new ArrayList<>())
                     .add(Captures.declared(value));
         }

@@ -87,8 +87,8 @@ final class JourneySettings {
 
     /** @param variables if given, they replace the secrets */
     Map<String, Object> settings(Optional<SecretVariables> variables) {
-        UnaryOperator<RecordedRequest> hide =
-                request -> variables.map(all -> all.hide(request)).orElse(request);
+        UnaryOperator<DeclaredStep> hide =
+                step -> variables.map(all -> all.hide(step)).orElse(step);
         List<DeclaredStep> declared = new ArrayList<>();
         for (DraftStep step : steps) {
             RecordedRequest request = step.sent
@@ -101,13 +101,12 @@ final class JourneySettings {
             Optional<Map<String, Object>> form = FormBodies.declared(request, variables);
             form.ifPresent(fields -> keys.put("form", fields));
             addKeys(step, keys);
-            declared.add(new DeclaredStep(
-                    hide.apply(
-                            form.isEmpty()
-                                    ? request
-                                    : request.withLine(request.line().substring(0, request.targetEnd()))
-                                            .withHeaders(all -> all.remove(RecordedRequest.TYPE))),
-                    keys));
+            declared.add(hide.apply(new DeclaredStep(
+                    form.isEmpty()
+                            ? request
+                            : request.withLine(request.line().substring(0, request.targetEnd()))
+                                    .withHeaders(all -> all.remove(RecordedRequest.TYPE)),
+                    keys)));
         }
         Map<String, String> shared =
                 sharedHeaders(declared.stream().map(DeclaredStep::headers).toList());

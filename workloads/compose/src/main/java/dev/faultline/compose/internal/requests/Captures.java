@@ -49,7 +49,11 @@ public final class Captures {
 
     /** Returns a reference to this place, under a free name like the wanted one. */
     public String add(int request, String wanted, String place) {
-        String plain = wanted.toLowerCase(Locale.ROOT).replaceAll("\\W", "_").replaceFirst("^[^a-z]+", "");
+        // The wanted name may be a segment of a path, and so a credential.
+        String plain = (ReadableText.isReadable(wanted) ? wanted : "id")
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("\\W", "_")
+                .replaceFirst("^[^a-z]+", "");
         String base =
                 plain.isEmpty() || plain.equals("fresh") || TrialExchange.isPlaceholder(plain) ? "new_" + plain : plain;
         Source source = new Source(request, place);

@@ -102,6 +102,28 @@ public record DeclaredStep(RecordedRequest request, Map<String, Object> keys) {
         return new DeclaredStep(change.apply(request), keys);
     }
 
+    DeclaredStep withoutHeader(String name) {
+        return change(sent -> sent.withHeaders(all -> all.remove(name)));
+    }
+
+    /** Changes the texts of the keys that say how to read the reply. */
+    DeclaredStep withSelectors(UnaryOperator<String> change) {
+        Map<String, Object> changed = new LinkedHashMap<>(keys);
+        changed.replaceAll((key, value) -> key.equals("form") ? value : withTexts(value, change));
+        return new DeclaredStep(request, changed);
+    }
+
+    private static Object withTexts(Object value, UnaryOperator<String> change) {
+        if (value instanceof Map<?, ?> mapping) {
+            Map<Object, Object> changed = new LinkedHashMap<>(mapping);
+            changed.replaceAll((key, one) -> withTexts(one, change));
+            return changed;
+        } else if (value instanceof List<?> list) {
+            return list.stream().map(one -> withTexts(one, change)).toList();
+        }
+        return value instanceof String text ? change.apply(text) : value;
+    }
+
     /** Its part of the declaration. */
     public Map<String, Object> declaration(Set<String> sharedHeaders) {
         // A body in the request's line loses the white space around it, and gets a default type.

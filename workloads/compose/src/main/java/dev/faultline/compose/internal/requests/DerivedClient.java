@@ -1,7 +1,5 @@
 package dev.faultline.compose.internal.requests;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.faultline.clients.internal.http.TrialExchange;
 import dev.faultline.clients.internal.web.Cookies;
 import dev.faultline.harness.client.internal.TimedOutConnectionHolder;
@@ -12,7 +10,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,7 +94,7 @@ public final class DerivedClient {
         List<Long> tried = new ArrayList<>();
         List<Long> written = new ArrayList<>();
         Deque<String> problems = new ArrayDeque<>();
-        try (ClientTrial trial = new ClientTrial(declaration(request -> request), node, session.port)) {
+        try (ClientTrial trial = new ClientTrial(declaration(step -> step), node, session.port)) {
             boolean works = session.await(session.patience.multipliedBy(15), () -> {
                 session.requireRunning();
                 try {
@@ -129,16 +126,13 @@ public final class DerivedClient {
                 "copy the section, correct that request, and try it with init --check");
     }
 
-    private Map<String, Object> declaration(UnaryOperator<RecordedRequest> hide) {
+    private Map<String, Object> declaration(UnaryOperator<DeclaredStep> hide) {
         // The user's own cookies belong to another stack, and were not sent once this one had set any.
         boolean stale = cookies || !session.cookies.equals(Cookies.NONE);
-        UnaryOperator<RecordedRequest> change =
-                request -> hide.apply(stale ? request.withHeaders(all -> all.remove("Cookie")) : request);
-        List<DeclaredStep> all = parts.values().stream()
-                .flatMap(List::stream)
-                .map(step -> step.change(change))
-                .toList();
-        Map<String, String> shared = add.write().change(change).headers();
+        UnaryOperator<DeclaredStep> change = step -> hide.apply(stale ? step.withoutHeader("Cookie") : step);
+        List<DeclaredStep> all =
+                parts.values().stream().flatMap(List::stream).map(change).toList();
+        Map<String, String> shared = change.apply(add.write()).headers();
         all.forEach(step -> shared.entrySet().retainAll(step.headers().entrySet()));
         Map<String, Object> client = new LinkedHashMap<>(Map.of("headers", shared));
         if (cookies) {
@@ -151,8 +145,7 @@ public final class DerivedClient {
                 Map<String, String> places = session.captures.places(
                         step.request(), all.stream().map(DeclaredStep::request).toList());
                 boolean captures = !places.isEmpty() && !key.matches("read|fetch");
-                declared.add((captures ? step.with("capture", places) : step)
-                        .change(change)
+                declared.add(change.apply(captures ? step.with("capture", places) : step)
                         .declaration(shared.keySet()));
             }
             if (!declared.isEmpty()) {
@@ -167,29 +160,23 @@ public final class DerivedClient {
     public String yaml() {
         Map<String, Object> settings = new LinkedHashMap<>();
         String authorization = probe.request().headers().getOrDefault("Authorization", "");
-        String[] login = authorization.matches("Basic ([A-Za-z\\d+/]{2}[A-Za-z\\d+/=]{2})+")
-                ? new String(Base64.getDecoder().decode(authorization.substring("Basic ".length())), UTF_8)
-                        .split(":", 2)
-                : new String[0];
-        boolean basic = login.length == 2
-                && !login[0].isEmpty()
-                && !login[1].isEmpty()
+        Map.Entry<String, String> login = probe.request().basicLogin().orElse(Map.entry("", ""));
+        String user = login.getKey();
+        String password = login.getValue();
+        boolean basic = !user.isEmpty()
+                && !password.isEmpty()
                 && parts.getOrDefault("login", List.of()).isEmpty()
                 && parts.values().stream()
                         .flatMap(List::stream)
                         .allMatch(step -> authorization.equals(step.headers().get("Authorization")));
         if (basic) {
             // Some APIs take a key as the user, with any password.
-            boolean isKey = login[0].length() >= KEY_LENGTH_MIN
-                    || login[1].length() < Secret.LENGTH_MIN
-                    || login[0].equals(login[1]);
-            settings.put("user", isKey ? variables.hide("user", login[0], true) : login[0]);
-            settings.put("password", variables.hide("password", login[1], true));
+            boolean isKey =
+                    user.length() >= KEY_LENGTH_MIN || password.length() < Secret.LENGTH_MIN || user.equals(password);
+            settings.put("user", variables.hideSetting("user", user, isKey));
+            settings.put("password", variables.hideSetting("password", password, true));
         }
-        settings.put(
-                "client",
-                declaration(request ->
-                        variables.hide(basic ? request.withHeaders(all -> all.remove("Authorization")) : request)));
+        settings.put("client", declaration(step -> variables.hide(basic ? step.withoutHeader("Authorization") : step)));
         DumpSettings style = DumpSettings.builder()
                 .setDefaultFlowStyle(FlowStyle.BLOCK)
                 .setSplitLines(false)

@@ -13,7 +13,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.faultline.clients.internal.http.TrialExchange;
 import dev.faultline.harness.internal.TextFiles;
-import dev.faultline.harness.secret.Secrets;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -192,7 +191,8 @@ final class HarFile {
         RecordedRequest request = RecordedRequest.of(number, "entry " + (number + 1), method, url, headers, body)
                 .withoutBrowserHeaders();
         if (body.isEmpty() && !posted.path("comment").asText("").isEmpty()) {
-            leftOut.add(Secrets.mask(request + ", whose body was not stored"));
+            SecretVariables.mask(request);
+            leftOut.add(request + ", whose body was not stored");
             return;
         }
         String reply = content.path("text").asText("");

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -136,6 +137,17 @@ public record RecordedRequest(
         return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
     }
 
+    /** The user and the password of its Basic authentication. */
+    Optional<Map.Entry<String, String>> basicLogin() {
+        return Optional.ofNullable(headers.get("Authorization"))
+                .filter(header ->
+                        header.matches("Basic ([A-Za-z\\d+/]{4})*[A-Za-z\\d+/]{2}([A-Za-z\\d+/][A-Za-z\\d+/=]|==)"))
+                .map(header -> new String(Base64.getDecoder().decode(header.substring("Basic ".length())), UTF_8))
+                .map(login -> login.split(":", 2))
+                .filter(login -> login.length == 2)
+                .map(login -> Map.entry(login[0], login[1]));
+    }
+
     public String method() {
         return line.substring(0, line.indexOf(' '));
     }
@@ -155,7 +167,7 @@ public record RecordedRequest(
         return body().startsWith(TrialExchange.BINARY);
     }
 
-    /** Whether its body is binary, so that no variable can replace a part of it, and has a secret or is compressed. */
+    /** Whether its body is binary, so that no part of it can be masked, and has a secret or is compressed. */
     boolean mayConcealSecret() {
         if (!isBinary()) {
             return false;
@@ -178,6 +190,10 @@ public record RecordedRequest(
 
     public boolean hasType(String type) {
         return headers.getOrDefault(TYPE, "").contains(type);
+    }
+
+    boolean hasJsonBody() {
+        return hasType("json") || body().matches("(?s)\\s*[{\\[].*");
     }
 
     /** Whether it seems to change nothing. Searches and GraphQL queries are often sent as a POST. */

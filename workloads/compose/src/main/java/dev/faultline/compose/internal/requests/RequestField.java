@@ -53,7 +53,7 @@ public record RequestField(Kind kind, String name, String text, int start) {
         all.addAll(find(Kind.PARAMETER, PARAMETER, line, query, request.targetEnd()));
         if (request.isBinary()) {
             return all;
-        } else if (request.hasType("json") || request.body().matches("(?s)\\s*[{\\[].*")) {
+        } else if (request.hasJsonBody()) {
             find(Kind.STRING, ANY_STRING, line, body, line.length()).stream()
                     .filter(RequestField::isSecret)
                     .forEach(all::add);

@@ -93,8 +93,10 @@ public final class RequestFile {
         } catch (IOException e) {
             throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
         }
-        journey.forEach(exchange -> SecretVariables.mask(exchange.request()));
-        all.forEach(SecretVariables::mask);
+        // Nothing of a request to another host is sent or printed, and a browser's export may have thousands.
+        Stream.concat(journey.stream().map(RecordedExchange::request), all.stream())
+                .filter(request -> endpoint(request, endpoints).isPresent())
+                .forEach(variables::note);
         entry = entry(file, write, all, endpoints);
         journey.removeIf(exchange -> !endpoint(exchange.request(), endpoints).equals(Optional.of(entry))
                 || exchange.request().method().matches("HEAD|OPTIONS")
@@ -141,7 +143,7 @@ public final class RequestFile {
                                 .findFirst()
                                 .map(one -> ", but " + one.place() + " goes to " + one.origin())
                                 .orElse("")
-                        + leftOut.stream().map(lines -> "; left out " + lines).collect(Collectors.joining())));
+                        + leftOut().stream().map(lines -> "; left out " + lines).collect(Collectors.joining())));
     }
 
     private void choose(String name, List<RecordedRequest> writes) {
@@ -163,8 +165,10 @@ public final class RequestFile {
         }
     }
 
+    /** A path that is masked in the output cannot be typed again. */
     private static String name(RecordedRequest write) {
-        return write.method() + " " + Captures.declared(write.path());
+        String name = write.method() + " " + Captures.declared(write.path());
+        return Secrets.mask(name).equals(name) ? name : write.place();
     }
 
     /** What {@code --write} must be to choose this one of the rivals. A replay may have changed their paths. */
@@ -293,7 +297,7 @@ public final class RequestFile {
     }
 
     public List<String> leftOut() {
-        return List.copyOf(leftOut);
+        return leftOut.stream().map(Secrets::mask).toList();
     }
 
     public SecretVariables variables() {

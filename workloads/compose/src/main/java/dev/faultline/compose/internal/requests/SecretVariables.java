@@ -1,12 +1,8 @@
 package dev.faultline.compose.internal.requests;
 
-import dev.faultline.compose.yaml.WrittenText;
+import dev.faultline.compose.internal.PrivateVariables;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,16 +17,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the secrets of the user's requests out of the Compose file, which refers to them as variables instead. */
+/**
+ * Keeps each value of the user's requests that could be a credential out of the Compose file, which refers to a variable
+ * instead. A number or a plain word is one only if its name says so, or if the server refuses a request without it.
+ */
 public final class SecretVariables {
     /** Stands for the dollar sign of a variable while the other dollar signs are escaped. */
-    private static final String DOLLAR = "\uE002";
+    static final String DOLLAR = "\uE002";
+
+    /** A shorter secret equals other values by chance. */
+    private static final int REPEATED_LENGTH_MIN = 4;
 
     private final Map<String, String> environment;
     private final Map<String, String> referenced = new LinkedHashMap<>();
     private final Map<String, String> assigned = new LinkedHashMap<>();
     private final Map<String, String> added = new LinkedHashMap<>();
     private final Set<Map.Entry<String, String>> credentials = new HashSet<>();
+
+    /** The values of secrets, which another field may repeat, as the second one for a new password does. */
+    private final Set<String> secrets = new HashSet<>();
+
+    private final ValueWithholder withholder = new ValueWithholder(this::inRequest);
 
     SecretVariables(Map<String, String> environment) {
         this.environment = environment;
@@ -50,20 +57,35 @@ public final class SecretVariables {
         }
     }
 
-    /** Masks the request's secrets in all output. */
+    /** Notes the request's secrets, and masks them. */
+    void note(RecordedRequest request) {
+        for (RequestField field : RequestField.in(request)) {
+            if (field.isSecret() && field.isLiteral() && RequestField.mayGiveAccess(field.name())) {
+                secrets.add(field.decoded());
+            }
+        }
+        request.basicLogin().ifPresent(login -> secrets.add(login.getValue()));
+        mask(request);
+    }
+
+    /** Masks in all output what {@link #hide} would replace. A binary body is never printed. */
     static void mask(RecordedRequest request) {
         SecretVariables found = new SecretVariables(Map.of());
-        found.hide(request);
-        found.added.forEach((name, value) -> Secrets.add(Secret.of(name, value)));
+        found.hide(request.isBinary() ? request.withLine(request.line().substring(0, request.targetEnd())) : request);
+        found.added.forEach((name, value) -> {
+            Secrets.add(Secret.of(name, value));
+            ReadableText.privateIn(value).forEach(part -> Secrets.add(Secret.of(name, part)));
+        });
     }
 
     /** Notes the value of a field or a header that the server has shown to be a credential. */
     void addCredential(String name, String value) {
         credentials.add(Map.entry(name, value));
+        secrets.add(Secret.decoded(value).orElse(value));
         Secrets.add(Secret.of(name, value));
     }
 
-    public boolean isCredential(String name, String value) {
+    boolean isCredential(String name, String value) {
         return credentials.contains(Map.entry(name, value));
     }
 
@@ -72,21 +94,49 @@ public final class SecretVariables {
         return header.replaceFirst("^[A-Za-z]+ +", "");
     }
 
-    /** Replaces each secret, and each long value from the environment, with a variable. */
+    /** Replaces all that could be a credential, and each long value from the environment, with a variable. */
     public RecordedRequest hide(RecordedRequest request) {
-        return request.withFields(field -> hide(field.name(), field.text(), field.isSecret()))
+        return withholder
+                .outsideFields(request.withFields(field -> hide(field, field.text())))
                 .withHeaders(all -> all.replaceAll((name, value) -> {
                     String token = token(value);
-                    return value.substring(0, value.length() - token.length())
-                            + hide(name, token, RequestField.isSecretName(name));
+                    String scheme = value.substring(0, value.length() - token.length());
+                    boolean secret =
+                            RequestField.isSecretName(name) || isCredential(name, token) || isRepeatedSecret(token);
+                    return withholder.inValue(name, scheme)
+                            + withholder.inHeader(request, name, hideKnown(name, token, secret));
                 }));
     }
 
-    public String hide(String field, String value, boolean secret) {
-        if ((secret || isCredential(field, value))
-                && !value.isEmpty()
-                && Captures.namesIn(value).isEmpty()) {
-            return reference(field, value);
+    /** @param value the field's text, with or without its escapes */
+    public String hide(RequestField field, String value) {
+        boolean isSegment = field.kind() == RequestField.Kind.SEGMENT;
+        boolean secret = field.isSecret()
+                || isCredential(field.name(), field.text())
+                || (!isSegment && isRepeatedSecret(field.decoded()));
+        // A segment is named after the one before it, which may be a credential too.
+        String name = isSegment ? "path" : field.name();
+        return withholder.inValue(name, hideKnown(name, value, secret));
+    }
+
+    /** Does so in the step's request, and in its places and conditions. */
+    public DeclaredStep hide(DeclaredStep step) {
+        return step.change(this::hide).withSelectors(withholder::inSelector);
+    }
+
+    /** For the settings {@code user} and {@code password}, which have no placeholders. */
+    String hideSetting(String name, String value, boolean secret) {
+        return secret || !ReadableText.isReadable(value) ? reference(name, value) : value;
+    }
+
+    private boolean isRepeatedSecret(String value) {
+        return value.length() >= REPEATED_LENGTH_MIN && secrets.contains(value);
+    }
+
+    /** Replaces the whole value if it is a secret, and otherwise the secrets and the user's variables in it. */
+    private String hideKnown(String field, String value, boolean secret) {
+        if (secret && !value.isEmpty() && Captures.namesIn(value).isEmpty()) {
+            return inRequest(field, value);
         }
         Map<String, String> names = new HashMap<>();
         List.of(assigned, referenced).forEach(all -> all.forEach((name, text) -> names.put(text, name)));
@@ -104,7 +154,12 @@ public final class SecretVariables {
                 ? value
                 : Pattern.compile(any)
                         .matcher(value)
-                        .replaceAll(found -> reference(names.getOrDefault(found.group(), field), found.group()));
+                        .replaceAll(found -> inRequest(names.getOrDefault(found.group(), field), found.group()));
+    }
+
+    /** A request is searched for placeholders after its variables are filled in, so the value needs their escapes. */
+    private String inRequest(String field, String value) {
+        return reference(field, Captures.declared(value));
     }
 
     private String reference(String field, String value) {
@@ -113,13 +168,16 @@ public final class SecretVariables {
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElseGet(() -> add(field, value));
-        return DOLLAR + "{" + name + ":?}";
+        return DOLLAR + PrivateVariables.braced(name);
     }
 
     /** The name must say that it is a secret, so that runs mask its value. */
     private String add(String field, String value) {
-        String plain = "TEST_" + field.toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
-        String base = Secret.isName(plain) ? plain : plain + "_SECRET";
+        String words = ReadableText.isReadable(field) ? Secret.decoded(field).orElse(field) : ValueWithholder.UNNAMED;
+        String plain = ("TEST_" + words.toUpperCase(Locale.ROOT))
+                .replaceAll("[\\W_]+", "_")
+                .replaceFirst("_$", "");
+        String base = Secret.isName(plain) && !plain.matches(".*(FILE|PATH|DIR)") ? plain : plain + "_SECRET";
         String name = base;
         for (int i = 2;
                 added.containsKey(name)
@@ -149,23 +207,9 @@ public final class SecretVariables {
     }
 
     /** The variables that the section needs and that are not set yet. */
-    public List<String> unset() {
-        return added.keySet().stream()
-                .filter(name -> !environment.containsKey(name))
-                .toList();
-    }
-
-    /** Appends them to an env file. Only its owner can read a new one. */
-    public void saveTo(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
-        WrittenText.append(
-                file,
-                file.toString(),
-                unset().stream()
-                        .map(name ->
-                                name + "=\"" + added.getOrDefault(name, "").replaceAll("[\\\\\"$]", "\\\\$0") + "\"\n")
-                        .collect(Collectors.joining("", "\n", "")));
+    public Map<String, String> unset() {
+        Map<String, String> unset = new LinkedHashMap<>(added);
+        unset.keySet().removeAll(environment.keySet());
+        return unset;
     }
 }

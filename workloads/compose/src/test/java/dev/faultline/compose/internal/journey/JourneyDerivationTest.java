@@ -84,7 +84,7 @@ class JourneyDerivationTest {
                     journey:
                       headers: {Authorization: 'Bearer {token}', Host: 'localhost:8080'}
                       steps:
-                        - request: 'POST /login {"username": "${TEST_USERNAME_SECRET:?}", "password": "${TEST_PASSWORD:?}"}'  # 1
+                        - request: 'POST /login {"username": "${TEST_USERNAME_SECRET:-?}", "password": "${TEST_PASSWORD:-?}"}'  # 1
                           login: true
                           capture: {token: /token}
                         - 'POST /repos {"name": "draft{fresh}", "status": "draft", "plan_name": "free", "owner_id": 1}'  # 2
@@ -157,9 +157,9 @@ class JourneyDerivationTest {
                         "{\"site_name\": \"Demo\"}', headers: {Accept: application/json}, once: true",
                         "bo{fresh}@example.com",
                         "Idempotency-Key: '{id}'",
-                        "0f8fad5b-d9cb-469f-a165-708677{fresh}",
+                        "${TEST_REF_SECRET:-?}{fresh}",
                         "00000002-0000-4000-8000-000000{fresh}",
-                        "X-Proof: '${TEST_X_PROOF_SECRET:?}'}, observed: false",
+                        "X-Proof: '${TEST_X_PROOF_SECRET:-?}'}, observed: false",
                         "write: false")
                 .containsOnlyOnce("observed")
                 .doesNotContain(TrackerApplication.SIGNATURE);

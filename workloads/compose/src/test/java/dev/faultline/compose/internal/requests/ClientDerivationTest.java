@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.faultline.compose.yaml.EnvFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +76,7 @@ class ClientDerivationTest {
                 curl -H "$AUTH" api/books/$BOOK/notes/1
                 """))
                 .contains(
-                        "login: request: POST /login password=${MY_PASSWORD:?}",
+                        "login: request: POST /login password=${MY_PASSWORD:-?}",
                         "login: false",
                         "fetch: request: GET /books/{book}/notes/{new_id}");
         assertThat(file.variables().unset()).isEmpty();
@@ -117,24 +116,21 @@ class ClientDerivationTest {
     }
 
     @Test
-    void a_put_gets_a_new_name_for_each_value_and_its_secret_goes_to_the_env_file() throws IOException {
+    void a_put_gets_a_new_name_for_each_value_and_its_secret_becomes_a_variable() throws IOException {
         assertThat(confirmed("link", CURL + "-X PUT api/notes/a.txt -d hello\n" + CURL + "api/notes/a.txt"))
                 .contains(
-                        "user: ann password: ${TEST_PASSWORD:?}",
+                        "user: ann password: ${TEST_PASSWORD:-?}",
                         "PUT /notes/faultline-{value}.txt faultline-{value}",
                         "result: /text");
 
-        Path env = Files.writeString(folder.resolve(".env"), "OWN=1");
-        file.variables().saveTo(env);
-        assertThat(EnvFile.read(env, ".env", name -> null))
-                .isEqualTo(Map.of("OWN", "1", "TEST_PASSWORD", NotesServer.PASSWORD));
+        assertThat(file.variables().unset()).isEqualTo(Map.of("TEST_PASSWORD", NotesServer.PASSWORD));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            whole signed           | -H 'X-Signature: %1$s' api/notes -d text=hi | X-Signature: ${:?}
-            whole signed           | api/notes?code=%1$s -d text=hi              | ?code=${:?}
-            whole signed redirects | api/notes -d 'text=hi&pin=%1$s'             | &pin=${:?}
+            whole signed           | -H 'X-Signature: %1$s' api/notes -d text=hi | X-Signature: ${:-?}
+            whole signed           | api/notes?code=%1$s -d text=hi              | ?code=${:-?}
+            whole signed redirects | api/notes -d 'text=hi&pin=%1$s'             | &pin=${:-?}
             """)
     void a_literal_without_which_a_request_is_refused_becomes_a_variable(String traits, String write, String declared)
             throws IOException {
@@ -151,7 +147,7 @@ class ClientDerivationTest {
         String curl = "curl -u " + NotesServer.KEY + ":X api/notes";
 
         assertThat(confirmed("whole", curl + " -d text=hi\n" + curl))
-                .contains("user: ${TEST_USER_SECRET:?}")
+                .contains("user: ${TEST_USER_SECRET:-?}")
                 .doesNotContain(NotesServer.KEY);
     }
 
