@@ -38,6 +38,11 @@ public final class CaptureStore {
         return directory.directoryFor(run).path();
     }
 
+    /** @throws IllegalArgumentException with one line if the store cannot be created, as without a writable home directory */
+    public void requireWritable() {
+        directory.requireWritable();
+    }
+
     /** Writes one file. */
     public interface Writer {
         void writeTo(Path file) throws IOException;
@@ -48,6 +53,7 @@ public final class CaptureStore {
      * writer fails, nothing of the file remains.
      */
     public Path add(Path run, String name, Writer writer) throws IOException {
+        requireWritable();
         PrivateDirectory own = directory.directoryFor(run);
         Path file = own.file(name);
         try {

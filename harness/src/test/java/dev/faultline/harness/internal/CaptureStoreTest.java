@@ -2,6 +2,7 @@ package dev.faultline.harness.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.faultline.harness.store.RunFolder;
 import java.io.IOException;
@@ -71,6 +72,15 @@ class CaptureStoreTest {
                 }));
 
         assertThat(store.of(results)).isEmptyDirectory();
+    }
+
+    @Test
+    void a_store_that_cannot_be_created_names_the_variable_that_moves_it() throws IOException {
+        Files.createFile(state.resolve("faultline"));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> add("one", 0))
+                .withMessageStartingWith("XDG_STATE_HOME: cannot create " + state);
     }
 
     @Test

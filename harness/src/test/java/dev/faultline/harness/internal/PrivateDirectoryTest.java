@@ -8,6 +8,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,9 +54,26 @@ class PrivateDirectoryTest {
     void a_directory_that_cannot_be_created_gets_one_line() throws IOException {
         Files.createFile(state.resolve("faultline"));
 
-        assertThatThrownBy(ofUser().project(state)::requireWritable)
+        assertThatThrownBy(ofUser().project(state.resolve("shop"))::requireWritable)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("XDG_STATE_HOME: cannot create " + state);
+    }
+
+    @Test
+    void a_home_inside_the_project_is_rejected_even_behind_a_link() throws IOException {
+        Path project = Files.createDirectory(state.resolve("shop"));
+        Path link = Files.createSymbolicLink(state.resolve("link"), project);
+
+        for (Path home : List.of(project, link)) {
+            PrivateDirectory inside = PrivateDirectory.ofUser(Map.of("HOME", home.toString()));
+            assertThatThrownBy(inside.project(project)::requireWritable)
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContainingAll("XDG_STATE_HOME: ", " is inside " + project.toRealPath());
+        }
+        assertThat(project).isEmptyDirectory();
+
+        ofUser().project(project).requireWritable();
+        assertThat(ofUser().project(project).path()).isDirectory();
     }
 
     @Test

@@ -49,7 +49,8 @@ public final class StagedFile implements AutoCloseable {
                 canBeRenamed = !target.exists() || target.passOnTo(sibling, !isPrivate);
                 return sibling;
             } catch (IOException e) {
-                if (!target.exists()) {
+                // On a full disk that copies on write, such as ZFS or Btrfs, even overwriting may fail halfway.
+                if (!target.exists() || Files.isWritable(target.path().toAbsolutePath().resolveSibling("."))) {
                     throw e;
                 }
             }

@@ -32,6 +32,11 @@ public final class ScriptedWorkload<S extends Service> implements Workload<S> {
         this.script = script;
     }
 
+    /** The workload that performs the operations, and that prepares the system for them. */
+    public Workload<S> wrapped() {
+        return workload;
+    }
+
     /** Writes the requested faults and operations as a schedule that repeats the run. */
     public void keep(Path file, FaultPlan plan) {
         List<Scheduled> faults = plan.faults().stream()

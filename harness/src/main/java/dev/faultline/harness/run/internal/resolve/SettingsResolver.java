@@ -5,6 +5,7 @@ import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.cluster.Capability;
 import dev.faultline.harness.fault.internal.call.CallTrap;
 import dev.faultline.harness.generator.Pacing;
+import dev.faultline.harness.internal.CaptureStore;
 import dev.faultline.harness.internal.TimeoutScaling;
 import dev.faultline.harness.objective.Objective;
 import dev.faultline.harness.option.Options;
@@ -87,6 +88,9 @@ public record SettingsResolver(
         SettingChecks.rate(pacing);
         if (settings.get(Setting.CAPTURE) && !provider.offers(Capability.LOCAL_CONTAINERS)) {
             throw new IllegalArgumentException("--capture: needs provider docker, not " + provider.name());
+        }
+        if (settings.get(Setting.CAPTURE)) {
+            CaptureStore.ofUser().requireWritable(); // Otherwise the user would learn it only after the run.
         }
         FaultPlanner planner = new FaultPlanner(settings, system, nodes(), provider);
         List<String> leftOut = planner.defaultsWithoutTime();
