@@ -16,6 +16,7 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.image.NodeProgram;
+import dev.faultline.harness.internal.PrivateDirectory;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.option.Words;
@@ -403,8 +404,11 @@ public final class Etcd
 
     @Override
     public Permissions permissions(Node node, Options options, Duration timeout) {
-        tls.logInAsRoot(node);
-        return clients.permissions(node, options, timeout);
+        String password = tls.logInAsRoot(node);
+        return new GeneratedRootPermissions(
+                clients.permissions(node, options, timeout),
+                password,
+                PrivateDirectory.ofUser().directory("etcd"));
     }
 
     @Override

@@ -105,12 +105,13 @@ final class EtcdTls implements NodeCertificates {
         return secured.contains(node) ? login.over(client()) : login;
     }
 
-    /** From now on Faultline reaches this member as root, because a workload turns authentication on. */
-    synchronized void logInAsRoot(Node node) {
+    /** From now on Faultline reaches this member as root, because a workload turns authentication on. Returns the password. */
+    synchronized String logInAsRoot(Node node) {
         if (rootPassword == null) {
             rootPassword = PasswordGenerator.fresh();
         }
         rootPasswords.put(node, rootPassword);
+        return rootPassword;
     }
 
     /** How this process reaches the node's member. */
