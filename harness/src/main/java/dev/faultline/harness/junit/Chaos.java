@@ -241,7 +241,7 @@ public final class Chaos {
         return set(Setting.SAFETY_ONLY, true);
     }
 
-    /** Keeps a pcap file of each node's packets in the run's directory. The files may contain passwords. */
+    /** Keeps a pcap file of each node's packets. The files may contain passwords, so they are outside the results. */
     public Chaos capture() {
         return set(Setting.CAPTURE, true);
     }

@@ -208,7 +208,7 @@ public @interface ChaosTest {
      */
     boolean safetyOnly() default false;
 
-    /** Whether to keep a pcap file of each node's packets in the run's directory. The files may contain passwords. */
+    /** Whether to keep a pcap file of each node's packets. The files may contain passwords, so they are outside the results. */
     boolean capture() default false;
 
     /**

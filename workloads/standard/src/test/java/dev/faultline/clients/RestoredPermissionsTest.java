@@ -7,8 +7,12 @@ import dev.faultline.harness.client.Permissions;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Ports;
+import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.TestBuilder;
+import dev.faultline.harness.run.asked.AskedOperation;
+import dev.faultline.harness.run.asked.AskedOperations;
+import dev.faultline.harness.run.asked.ScriptedOperationsFile;
 import dev.faultline.harness.run.internal.executor.TestExecutor;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
@@ -26,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -169,12 +174,17 @@ class RestoredPermissionsTest {
     @BeforeEach
     void anExistingCluster() {
         users.add("n1/" + OWNER);
+        prepareRun(null);
+    }
+
+    private void prepareRun(@Nullable Path schedule) {
         Loopback nodes = new Loopback(1);
         var test = new TestBuilder(new ExistingSystem(), new Access())
                 .provider(nodes)
                 .nodes(3)
                 .option("change-interval", "20")
                 .rate(400)
+                .schedule(schedule)
                 .timeLimit(Duration.ofSeconds(1))
                 .build(new Seed(1));
         executor = new TestExecutor(test, nodes, new RunFolder(results), new SkippingClock());
@@ -187,6 +197,21 @@ class RestoredPermissionsTest {
         VerdictRecord verdict = executor.check();
 
         assertThat(verdict.verdict()).as(verdict.sentence()).isEqualTo("valid");
+        assertThat(users).containsExactly("n1/" + OWNER);
+    }
+
+    @Test
+    void a_run_with_the_operations_of_a_schedule_is_undone(@TempDir Path folder) throws Exception {
+        Path schedule = folder.resolve("schedule.json");
+        AskedOperation grant = new AskedOperation(0, 0, new Operation("grant", 0L));
+        ScriptedOperationsFile.write(schedule, List.of(), new AskedOperations(List.of(grant), List.of()));
+        prepareRun(schedule);
+        AtomicInteger setUps = new AtomicInteger();
+        afterSetUp = setUps::incrementAndGet;
+
+        executor.record();
+
+        assertThat(setUps).hasValue(1);
         assertThat(users).containsExactly("n1/" + OWNER);
     }
 

@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.internal.lifecycle;
 
 import dev.faultline.harness.client.Permissions;
+import dev.faultline.harness.client.Workload;
 import dev.faultline.harness.client.internal.ChangesPermissions;
 import dev.faultline.harness.client.internal.OnlyWatches;
 import dev.faultline.harness.cluster.Capability;
@@ -13,6 +14,7 @@ import dev.faultline.harness.fault.internal.call.ReplicaLinks;
 import dev.faultline.harness.fault.internal.tier.TierFaultCatalog;
 import dev.faultline.harness.fault.internal.trap.CatchUpTrap;
 import dev.faultline.harness.run.Test;
+import dev.faultline.harness.run.asked.ScriptedWorkload;
 import dev.faultline.harness.run.internal.RunParticipant;
 import dev.faultline.harness.run.internal.assertions.AssertionRecorder;
 import dev.faultline.harness.run.internal.assertions.AssertionSettings;
@@ -129,11 +131,16 @@ public final class ParticipantFactory {
         if (run.effects.isNeeded()) {
             all.add(run.effects);
         }
-        if (run.test.workload() instanceof ChangesPermissions
-                && run.test.system() instanceof Permissions.Offered system) {
+        if (changesPermissions(run.test.workload()) && run.test.system() instanceof Permissions.Offered system) {
             all.add(new PermissionRestorer(run, system));
         }
         return all;
+    }
+
+    /** A schedule that lists operations, as that of a shrunk run does, still lets its workload prepare the system. */
+    private static boolean changesPermissions(Workload<?> workload) {
+        return (workload instanceof ScriptedWorkload<?> scripted ? scripted.wrapped() : workload)
+                instanceof ChangesPermissions;
     }
 
     private static Optional<RunParticipant> replicaRelay(RunContext run) {
