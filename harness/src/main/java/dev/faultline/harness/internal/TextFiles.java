@@ -13,17 +13,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Reads users' text files in UTF-8, or in the UTF-16 that Windows shells write, with or without a byte order mark. Writes files in
- * UTF-8.
+ * Reads users' text files in UTF-8, or in the UTF-16 that Windows shells write, with or without a byte order mark.
  */
 public final class TextFiles {
     private static final int BYTES_MAX = 16 << 20;
 
     private TextFiles() {}
-
-    public static void write(Path file, String text) {
-        UncheckedIo.run("cannot write " + file, () -> Files.writeString(file, text));
-    }
 
     /**
      * The file's text, with its line breaks unchanged.

@@ -12,7 +12,7 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.internal.trigger.FaultPacing;
 import dev.faultline.harness.generator.Generator;
-import dev.faultline.harness.internal.TextFiles;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.metrics.Observing;
 import dev.faultline.harness.metrics.TellsEvents;
 import dev.faultline.harness.operation.Completion.Outcome;
@@ -243,8 +243,8 @@ public final class LoadStage {
             SkippedChecks.add(
                     run.folder, "faults on " + String.join(", ", origin.auxiliaries()) + " (not listed under nodes)");
         }
-        TextFiles.write(run.folder.system(), origin.text());
-        origin.files().forEach((name, text) -> TextFiles.write(run.folder.path().resolve(name), text));
+        SafeFiles.write(run.folder.system(), origin.text());
+        origin.files().forEach((name, text) -> SafeFiles.write(run.folder.path().resolve(name), text));
     }
 
     private void store(List<NodeEvent> events) {

@@ -12,12 +12,12 @@ import dev.faultline.compose.internal.init.UnresolvedProbePath;
 import dev.faultline.compose.internal.journey.DerivedClients;
 import dev.faultline.compose.internal.journey.DerivedJourney;
 import dev.faultline.compose.internal.requests.SecretVariables;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.system.InitSettingsDraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -308,7 +308,7 @@ public final class InitCommand implements Callable<Integer> {
             if (folder == null || !Files.isDirectory(folder)) {
                 throw new IllegalArgumentException("FILE: no directory " + folder);
             }
-            Files.writeString(file, Section.example(), StandardOpenOption.CREATE_NEW);
+            SafeFiles.write(file, Section.example());
             System.out.println(file + ": did not exist, so an example was written");
             return "";
         }
