@@ -15,8 +15,10 @@ import dev.faultline.compose.yaml.internal.LocatedException;
 import dev.faultline.compose.yaml.internal.Problem;
 import dev.faultline.compose.yaml.internal.ToDoComments;
 import dev.faultline.compose.yaml.internal.ToDoList;
+import dev.faultline.harness.secret.PlainWords;
 import dev.faultline.harness.secret.Secret;
 import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.internal.WithheldVariables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,6 +71,7 @@ record ComposeFile(
         Path folder = sources.folder();
         Set<String> referenced = ConcurrentHashMap.newKeySet();
         Map<String, String> known = known(sources, environment, referenced);
+        WithheldVariables.requireIn(known);
         Optional<EnvExample> example = toDo.flatMap(any -> EnvExample.of(folder.resolve(".env")));
         Set<String> assumed =
                 new HashSet<>(example.map(found -> found.variables().keySet()).orElse(Set.of()));
@@ -80,7 +83,7 @@ record ComposeFile(
         YamlLoader reading = new YamlLoader(project -> variables.with(project::variable));
         // An error message may quote a value.
         Consumer<IllegalArgumentException> registerSecrets = e -> {
-            referenced.forEach(variable -> Secrets.addSetting(variable, known.getOrDefault(variable, "")));
+            referenced.forEach(variable -> addQuoted(variable, known.getOrDefault(variable, ""), e));
             Secret.in(String.valueOf(e.getMessage())).forEach(found -> Secrets.add(found.secret()));
         };
         try {
@@ -107,6 +110,15 @@ record ComposeFile(
             throw unset.isEmpty()
                     ? e
                     : new IllegalArgumentException(e.getMessage() + ToDoComments.withoutValue(unset), e);
+        }
+    }
+
+    /** What the file declares is not known yet, so only a value that the error quotes counts as private. */
+    private static void addQuoted(String variable, String value, IllegalArgumentException error) {
+        Secrets.addSetting(variable, value);
+        Set<String> parts = PlainWords.ANY.privateIn(value);
+        if (!variable.equals(HERE) && parts.stream().anyMatch(String.valueOf(error.getMessage())::contains)) {
+            Secrets.addPrivate(variable, parts);
         }
     }
 

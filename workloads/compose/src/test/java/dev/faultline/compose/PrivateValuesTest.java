@@ -1,12 +1,16 @@
 package dev.faultline.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.faultline.harness.secret.Secrets;
+import dev.faultline.harness.store.RecordedVariables;
+import dev.faultline.harness.store.internal.WithheldVariables;
 import dev.faultline.harness.system.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +115,29 @@ class PrivateValuesTest {
 
         assertThat(Secrets.mask("Pz1xQ9zK2 in toB64Url2x Pz2xQ9zK2 Pz3xQ9zK2 Pz4xQ9zK2"))
                 .isEqualTo("***[settings.py] in toB64Url2x Pz2xQ9zK2 Pz3xQ9zK2 Pz4xQ9zK2");
+    }
+
+    @Test
+    void a_repeat_names_each_variable_that_its_env_file_has_lost() throws IOException {
+        String text = "services: {app: {image: app, command: 'serve ${A} ${B:-none} ${C}'}}\n" + SECTION;
+        write(".env", "A=Pu1xQ9zK2\nB=Pu2xQ9zK2\nC=Pu3xQ9zK2\n");
+        RecordedVariables repeat =
+                WithheldVariables.listedIn(read(text, Map.of()).variables(), List.of("A", "B", "C"));
+        read(text, repeat.values());
+        write(".env", "C=Pu3xQ9zK2\n");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(text, repeat.values()))
+                .withMessageEndingWith("did not store them: A, B; add them to .env");
+    }
+
+    @Test
+    void an_error_does_not_quote_a_private_value() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(
+                        "services: {app: {image: app, mem_limit: '${LIMIT}'}}\n" + SECTION,
+                        Map.of("LIMIT", "Pt1xQ9zK2")))
+                .withMessageContaining("***[LIMIT]");
     }
 
     @Test

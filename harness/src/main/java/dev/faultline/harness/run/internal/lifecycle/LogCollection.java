@@ -7,11 +7,13 @@ import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.proxy.KernelClock;
 import dev.faultline.harness.internal.LogClockOffset;
 import dev.faultline.harness.internal.files.WriteFailedException;
+import dev.faultline.harness.run.internal.verdict.analysis.LogRulesRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.NodeLogs;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.internal.ApplicationExceptionLog;
 import dev.faultline.harness.system.internal.ApplicationOutput;
+import dev.faultline.harness.system.internal.RunsUserImages;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,6 +61,7 @@ final class LogCollection {
                 }
             }
         });
+        RunsUserImages.patternsOf(system).ifPresent(declared -> LogRulesRecord.write(folder, declared));
         if (system instanceof ApplicationExceptionLog.Source source) {
             try {
                 source.applicationLog().moveTo(folder.serviceLog("application"));
