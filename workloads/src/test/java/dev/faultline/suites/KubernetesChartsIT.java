@@ -59,12 +59,14 @@ class KubernetesChartsIT {
 
     @Test
     void an_operators_pods_are_tested_with_the_password_that_this_installation_has_generated() throws Exception {
-        Harness run = KUBERNETES.run(
+        Harness run = KUBERNETES.start(
                 directory,
-                0,
                 "run --seed=1 --rate=30 --time-limit=60 --fault-interval=6s --targets=leader --faults=pod-delete,partition,compact"
                         + OPERATED);
 
+        assertFenceComesFirstAndLimitsTheChartsPolicy(run);
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.output()).contains("the stack was not fenced: the cluster does not enforce the NetworkPolicy");
         assertThat(run.output()).contains("db-1 is the pod a");
         assertThat(run.faults().faults())
                 .extracting(FaultsRecord.Window::kind)
@@ -82,6 +84,23 @@ class KubernetesChartsIT {
                     .anyMatch(name -> name.startsWith("after-"))
                     .noneMatch(name -> name.startsWith("before-"));
         }
+    }
+
+    private static void assertFenceComesFirstAndLimitsTheChartsPolicy(Harness run) throws Exception {
+        await().atMost(Duration.ofMinutes(3))
+                .failFast(() -> !run.isAlive())
+                .until(() -> run.output().contains("ready in the namespace"));
+        Kubectl admin = Kubectl.of(KUBERNETES.cluster());
+        String in = "-n " + run.output().replaceFirst("(?s).*ready in the namespace ([\\w-]+).*", "$1");
+
+        assertThat(admin.run(in + " get networkpolicies,secrets --sort-by=.metadata.creationTimestamp -o name"))
+                .as("the Secret is the chart's first object")
+                .containsSubsequence("faultline-fence-", "secret/login");
+        assertThat(admin.run(in + " get networkpolicy store -o jsonpath={.spec.egress}"))
+                .isEqualTo("[{\"to\":[{\"podSelector\":{}}]}]");
+        assertThat(admin.run(in + " describe networkpolicies -l faultline.dev/role=fence")
+                        .replaceAll("\\s+", " "))
+                .contains("To Port: 53/UDP", "To Port: 6443/TCP To: IPBlock:", "store notin (main)");
     }
 
     @Test
@@ -158,6 +177,7 @@ class KubernetesChartsIT {
                 .contains(
                         "To Port: 7470/UDP To Port: 7471/TCP From: PodSelector: app=etcd Not affecting egress traffic");
         assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.output()).contains("the stack was not fenced: the namespace " + etcd.namespace() + " existed");
         await().atMost(Duration.ofMinutes(1))
                 .until(
                         () -> etcd.kubectl("get networkpolicies -o name"),
@@ -189,6 +209,7 @@ class KubernetesChartsIT {
     @Test
     void init_observes_the_deployed_manifests() throws Exception {
         Path manifest = Files.copy(RunningEtcd.EXAMPLE.resolve("etcd.yaml"), directory.resolve("etcd.yaml"));
+        Files.writeString(directory.resolve("faultline.yaml"), "outside:\n  - 192.0.2.7:25\n");
         List<String> cluster = Kubectl.of(KUBERNETES.cluster()).options();
 
         Terminal.Ended init = Terminal.run("init", "--observe", manifest.toString(), cluster.get(0), cluster.get(1));
@@ -196,7 +217,7 @@ class KubernetesChartsIT {
         assertThat(init.code()).as("%s", init).isZero();
         assertThat(Files.readString(directory.resolve("faultline.yaml")))
                 .containsPattern("peer-ports: \\[2380].*Observed")
-                .contains("data: /data")
+                .contains("data: /data", "\noutside:\n  - 192.0.2.7:25\n")
                 .doesNotContain("1742");
         KUBERNETES.run(directory, 0, "run --dry-run --system=" + manifest);
     }

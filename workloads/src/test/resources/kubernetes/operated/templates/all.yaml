@@ -97,3 +97,12 @@ spec:
     - name: operator
       image: faultline.test/tools:1
       command: [bash, -c, {{ .Files.Get "operator.sh" | replace "$" "$$" | quote }}]
+---
+# As in many charts, this policy lets the pods connect to anything.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: store}
+spec:
+  podSelector: {matchLabels: {store: main}}
+  policyTypes: [Egress]
+  egress: [{}]

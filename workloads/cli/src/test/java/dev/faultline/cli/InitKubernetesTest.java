@@ -83,6 +83,26 @@ class InitKubernetesTest {
     }
 
     @Test
+    void access_to_the_node_is_only_suggested_and_a_run_needs_the_grant() throws IOException {
+        String settings = draft(APPLICATION.replace(
+                "image: example/orders", "image: example/orders\n          securityContext: {privileged: true}"));
+        String system = "--system=" + folder;
+
+        Terminal.Ended refused = Terminal.run("run", system, "--provider=kubernetes", "--dry-run");
+        assertThat(refused.code()).isEqualTo(254);
+        assertThat(refused.err())
+                .singleElement()
+                .asString()
+                .contains("Deployment orders is privileged", "add outside: [privileged]");
+
+        Path changed = Files.writeString(
+                folder.resolve("changed"), settings.replace("# outside: [", "outside: [192.0.2.7:25, "));
+        Terminal.Ended granted = Terminal.run("run", system, "--settings=" + changed, "--dry-run");
+        assertThat(granted.code()).as("%s", granted).isZero();
+        assertThat(granted.out()).anyMatch(line -> line.contains("API server, and 192.0.2.7:25"));
+    }
+
+    @Test
     void calls_are_found_through_config_maps_and_the_names_of_services() throws IOException {
         assertThat(draft(DATABASE + "---\n" + APPLICATION))
                 .contains(

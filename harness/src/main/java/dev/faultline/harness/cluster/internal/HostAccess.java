@@ -109,6 +109,23 @@ public final class HostAccess {
         return need.clause() + ", which reaches this machine; if a test may do that, add " + OutsideAccess.line(grants);
     }
 
+    /** Whether every container has this device anyway. */
+    public static boolean isHarmlessDevice(String path) {
+        return HARMLESS_DEVICES.contains(path);
+    }
+
+    /** What a container with this capability needs; empty if it acts only inside the container. */
+    public static Optional<Need> ofCapability(String name) {
+        if (CONTAINED.contains(name)) {
+            return Optional.empty();
+        }
+        if (name.equals(Capability.ALL.name())) {
+            return Optional.of(new Need(OutsideAccess.PRIVILEGED, "has all capabilities"));
+        }
+        boolean known = Arrays.stream(Capability.values()).map(Capability::name).anyMatch(name::equals);
+        return Optional.of(new Need(known ? name : OutsideAccess.PRIVILEGED, "has the capability " + name));
+    }
+
     private List<Need> privileges(HostConfig container) {
         List<Need> needs = new ArrayList<>();
         if (Boolean.TRUE.equals(container.getPrivileged())) {
@@ -124,14 +141,10 @@ public final class HostAccess {
         if (container.getRuntime() != null && !PLAIN_RUNTIMES.contains(container.getRuntime())) {
             needs.add(new Need(OutsideAccess.PRIVILEGED, "uses the runtime " + container.getRuntime()));
         }
-        for (Capability capability : each(container.getCapAdd()).toList()) {
-            if (capability == Capability.ALL) {
-                needs.add(new Need(OutsideAccess.PRIVILEGED, "has all capabilities"));
-            } else if (!CONTAINED.contains(capability.name())
-                    && !outside.grants().contains(capability.name())) {
-                needs.add(new Need(capability.name(), "has the capability " + capability));
-            }
-        }
+        each(container.getCapAdd())
+                .flatMap(capability -> ofCapability(capability.name()).stream())
+                .filter(need -> !outside.grants().contains(need.grant()))
+                .forEach(needs::add);
         return needs;
     }
 

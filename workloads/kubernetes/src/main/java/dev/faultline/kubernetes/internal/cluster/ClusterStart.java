@@ -69,15 +69,22 @@ record ClusterStart(RunNamespace namespace, TestedSystem subject, List<String> a
         WatchdogClient watchdog =
                 namespace.startWatchdog(pullSecrets, owner -> traffic.admit(owner, List.of(), List.of()));
         RelayPod relay = new RelayPod(namespace, pods, watchdog.owner(), pullSecrets);
+        NamespaceFence fence = new NamespaceFence(namespace, pods, relay, subject.outside(), output.notes());
+        fence.raise(new FenceProbes(namespace, pods, relay, pullSecrets), objects);
 
         Runnable stopNotes = namespace.repeat(NOTE_INTERVAL, diagnostics::noteStuckPod);
         List<Pod> ready;
         try {
-            installer.ifPresent(ManifestInstaller::createOthers);
+            installer.ifPresent(deployment -> deployment.createOthers(fence));
             ready = new PodAssignment(pods, subject).awaitReady();
+        } catch (ProviderException e) {
+            fence.hint().ifPresent(output.notes());
+            throw e;
         } finally {
             stopNotes.run();
         }
+        fence.followUserPolicies();
+        fence.inspect();
         traffic.admit(watchdog.owner(), subject.ofNodes(), ready);
         List<String> unmasked = diagnostics.maskSecrets();
         if (!unmasked.isEmpty()) {
@@ -85,7 +92,7 @@ record ClusterStart(RunNamespace namespace, TestedSystem subject, List<String> a
                     .accept("warning: stored logs may show values of the Secrets " + String.join(" ", unmasked)
                             + ", because your user may not read them; grant the role that doctor --role prints");
         }
-        return cluster.apply(new SharedNodeContext(namespace, pods, relay, watchdog, diagnostics), ready);
+        return cluster.apply(new SharedNodeContext(namespace, pods, relay, watchdog, diagnostics, fence), ready);
     }
 
     /** Returns the names of the image pull Secrets. Service accounts count too, because pods inherit their Secrets. */

@@ -10,6 +10,8 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.docker.Neighbour;
+import dev.faultline.harness.cluster.internal.FenceReport;
+import dev.faultline.harness.cluster.internal.HasFence;
 import dev.faultline.harness.cluster.internal.OutlivesRun;
 import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
@@ -58,6 +60,7 @@ final class KubernetesCluster
         implements PodCluster,
                 OutlivesRun,
                 HasWatchdog,
+                HasFence,
                 Guests,
                 HasProcessSupervisor,
                 InjectsFaults,
@@ -182,6 +185,11 @@ final class KubernetesCluster
     @Override
     public WatchdogClient watchdog() {
         return site.watchdog();
+    }
+
+    @Override
+    public Optional<FenceReport> takeFenceReport() {
+        return Optional.of(site.fence().report());
     }
 
     @Override

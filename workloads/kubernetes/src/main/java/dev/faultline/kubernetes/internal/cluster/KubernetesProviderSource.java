@@ -9,6 +9,7 @@ import dev.faultline.harness.cluster.ProviderSource;
 import dev.faultline.harness.cluster.internal.ExplainsFailedStart;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.time.Clock;
+import dev.faultline.kubernetes.internal.fence.NodeAccess;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.LocalClusterTraits;
 import dev.faultline.kubernetes.internal.pods.Obstacle;
@@ -161,8 +162,8 @@ public final class KubernetesProviderSource implements ProviderSource {
         PermissionPreflight found = examine(false);
         List<String> kinds = faults.apply(lacking(found));
         boolean chart = subject.installation().chart();
-        List<String> steps = new ArrayList<>(
-                DryRun.steps(choice, manifests(), chart, found.allowsTools() && !areOnlyOfApi(kinds), kinds));
+        List<String> steps = new ArrayList<>(DryRun.steps(
+                choice, manifests(), chart, subject.outside(), found.allowsTools() && !areOnlyOfApi(kinds), kinds));
         choice.namespace()
                 .ifPresent(namespace -> steps.addAll(
                         1 + manifests().size(), new LeftoverTestData(client(), namespace, subject).steps()));
@@ -221,6 +222,7 @@ public final class KubernetesProviderSource implements ProviderSource {
             return PermissionPreflight.toAttach(client(), choice.namespace().get(), manifests, choice.toolsImage());
         }
         ManifestScopeGuard.of(cluster, allowed, manifests).check(manifests, TestedSystem.SOME_NAMESPACE);
+        new NodeAccess(subject.outside()).require(manifests);
         return cluster.isEmpty() && !thorough
                 ? PermissionPreflight.offline(manifests)
                 : PermissionPreflight.toDeploy(client(), manifests, choice.toolsImage(), thorough, Clock.system());

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
@@ -57,11 +58,13 @@ final class ManifestInstaller {
         objects.stream().filter(this::isPullSecret).forEach(this::create);
     }
 
-    void createOthers() {
+    void createOthers(NamespaceFence fence) {
         List<HasMetadata> hooks = new ArrayList<>();
-        for (HasMetadata object : objects) {
+        for (HasMetadata written : objects) {
+            HasMetadata object = fence.limited(written);
             if (!hooks.isEmpty() && !event(object).equals(event(hooks.get(0)))) {
                 removeTemporary(hooks);
+                fence.followUserPolicies();
             }
             if (event(object).isEmpty()) {
                 if (!isPullSecret(object)) {
@@ -74,8 +77,12 @@ final class ManifestInstaller {
                 awaitSuccess(create(object));
                 hooks.add(object);
             }
+            if (object instanceof NetworkPolicy) {
+                fence.followUserPolicies();
+            }
         }
         removeTemporary(hooks);
+        fence.followUserPolicies();
     }
 
     private String event(HasMetadata object) {

@@ -61,16 +61,10 @@ final class RelayPod {
                         CONTAINER, namespace.choice().toolsImage())
                 .withCommand(ToolsContainerCommand.command("relay", List.of(SSH_PORT), identity, List.of()))
                 .build();
-        return new PodBuilder()
-                .withNewMetadata()
-                .withGenerateName("faultline-relay-")
-                .withLabels(LABELS)
+        return new PodBuilder(HelperPodSpec.pod(namespace.client(), container, pullSecrets))
+                .editMetadata()
                 .withOwnerReferences(owner)
                 .endMetadata()
-                .withSpec(HelperPodSpec.spec(namespace.client(), container, pullSecrets)
-                        .withRestartPolicy("Never")
-                        .withAutomountServiceAccountToken(false)
-                        .build())
                 .build();
     }
 

@@ -6,7 +6,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** What all nodes of a run have in common. */
 record SharedNodeContext(
-        RunNamespace namespace, PodWatch pods, RelayPod relay, WatchdogClient watchdog, PodDiagnostics diagnostics) {
+        RunNamespace namespace,
+        PodWatch pods,
+        RelayPod relay,
+        WatchdogClient watchdog,
+        PodDiagnostics diagnostics,
+        NamespaceFence fence) {
 
     KubernetesClient client() {
         return namespace.client();

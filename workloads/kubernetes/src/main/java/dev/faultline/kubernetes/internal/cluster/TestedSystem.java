@@ -3,6 +3,7 @@ package dev.faultline.kubernetes.internal.cluster;
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.compose.internal.StatedGuarantees;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.kubernetes.internal.pods.DataVolumes;
 import dev.faultline.kubernetes.internal.pods.PodController;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -24,6 +25,7 @@ import java.util.function.Function;
  * @param reset the command that removes the data of earlier runs, which has no words if there is nothing to remove
  * @param startsWithin how long the pods may take to become ready
  * @param guarantees what the settings tell the command hunt
+ * @param outside what the pods may reach beyond their namespace
  * @param login returns the settings for one run, given a reader of the Secrets in its namespace
  */
 public record TestedSystem(
@@ -35,6 +37,7 @@ public record TestedSystem(
         Optional<List<String>> reset,
         Duration startsWithin,
         StatedGuarantees guarantees,
+        OutsideAccess outside,
         Function<Function<String, Map<String, String>>, ForeignServices> login) {
 
     /** Stands for the run's namespace while it has no name yet. */

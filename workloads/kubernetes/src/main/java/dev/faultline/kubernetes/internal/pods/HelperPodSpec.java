@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
@@ -12,13 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What Faultline's own pods, the relay and the watchdog, have in common. */
+/** What Faultline's own pods, such as the relay and the watchdog, have in common. */
 public final class HelperPodSpec {
-    /** The label that says which of the two a pod is. */
+    /** The label that says which of them a pod is. */
     public static final String ROLE = "faultline.dev/role";
 
     public static final String RELAY = "relay";
     public static final String WATCHDOG = "watchdog";
+
+    /** The pod that stands for the outside while the fence is proved. */
+    public static final String LISTENER = "listener";
 
     private HelperPodSpec() {}
 
@@ -59,6 +63,20 @@ public final class HelperPodSpec {
                         pullSecrets.stream().map(LocalObjectReference::new).toList())
                 .withTerminationGracePeriodSeconds(1L)
                 .withContainers(container);
+    }
+
+    /** A pod that runs this container once, without access to the API server. The container's name is the pod's role. */
+    public static Pod pod(KubernetesClient client, Container container, List<String> pullSecrets) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withGenerateName("faultline-" + container.getName() + "-")
+                .addToLabels(ROLE, container.getName())
+                .endMetadata()
+                .withSpec(spec(client, container, pullSecrets)
+                        .withRestartPolicy("Never")
+                        .withAutomountServiceAccountToken(false)
+                        .build())
+                .build();
     }
 
     /**

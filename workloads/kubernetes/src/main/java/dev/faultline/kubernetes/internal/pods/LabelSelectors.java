@@ -66,7 +66,8 @@ public final class LabelSelectors {
                 .build();
     }
 
-    private static Stream<LabelSelectorRequirement> terms(LabelSelector selector) {
+    /** The conditions that a selector requires together. */
+    public static Stream<LabelSelectorRequirement> terms(LabelSelector selector) {
         return Stream.concat(
                 selector.getMatchLabels().entrySet().stream()
                         .map(label -> new LabelSelectorRequirement(label.getKey(), "In", List.of(label.getValue()))),

@@ -2,6 +2,7 @@ package dev.faultline.kubernetes.internal.safety;
 
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Topology;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.kubernetes.internal.pods.ClusterChoice;
 import dev.faultline.kubernetes.internal.pods.InstallOrder;
 import dev.faultline.kubernetes.internal.pods.PodTemplates;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Lists what a run would do to a cluster. */
 public final class DryRun {
@@ -47,6 +49,7 @@ public final class DryRun {
             ClusterChoice choice,
             List<? extends HasMetadata> objects,
             boolean chart,
+            OutsideAccess outside,
             boolean tools,
             List<String> faults) {
         boolean attached = choice.namespace().isPresent();
@@ -56,6 +59,13 @@ public final class DryRun {
                     + "ID");
         }
         steps.add("create a relay pod, and a watchdog with a ConfigMap, a Job, a service account and roles");
+        if (!attached && !outside.all()) {
+            steps.add("create NetworkPolicies that let pods reach only each other, the cluster's DNS and API server"
+                    + outside.destinations().stream()
+                            .map(granted -> ", and " + granted)
+                            .collect(Collectors.joining())
+                    + "; prove them with two pods, and limit your own policies to the namespace");
+        }
         for (HasMetadata object : objects) {
             String own = object.getMetadata().getNamespace();
             steps.add((attached ? "attach to " : "create ") + object.getKind() + " "
@@ -66,7 +76,7 @@ public final class DryRun {
                             : ""));
         }
         steps.add(
-                "if the namespace has NetworkPolicies, add some that admit Faultline's own traffic, and remove them at the end");
+                "if the namespace has NetworkPolicies of yours, add some that admit Faultline's own traffic, and remove them at the end");
         if (tools) {
             steps.add("add ephemeral containers of " + choice.toolsImage() + " to the pods, and proxy their traffic");
         }

@@ -101,6 +101,16 @@ public record PermissionPreflight(List<Obstacle> obstacles, Map<String, Obstacle
         }
     }
 
+    /** Why the user cannot fence a new namespace, with the remedy; empty if nothing is missing. */
+    public static Optional<String> obstacleToFence(KubernetesClient client) {
+        List<String> denied = RbacPermission.TO_FENCE.stream()
+                .flatMap(permission -> permission.denied(client, "").stream())
+                .toList();
+        return denied.isEmpty()
+                ? Optional.empty()
+                : Optional.of("your user may not " + String.join(", ", denied) + " in all namespaces; " + GRANT);
+    }
+
     /** The provider's kinds of fault that are available. */
     public List<String> available() {
         return offered().filter(kind -> !lacking.containsKey(kind)).toList();

@@ -47,6 +47,11 @@ record RbacPermission(String group, List<String> resources, List<String> verbs, 
                             ApiOnlyFaultNames.DISK),
             of("", "pods/ephemeralcontainers", "get patch").only(ApiOnlyFaultNames.OTHERS.toArray(String[]::new)));
 
+    /** Without these, a run deploys the system all the same, and says that it was not fenced. */
+    static final List<RbacPermission> TO_FENCE = List.of(
+            of("networking.k8s.io", "networkpolicies", "list create delete").optional("the fence"),
+            of("discovery.k8s.io", "endpointslices", "list").optional("the fence"));
+
     private static final List<RbacPermission> TO_DEPLOY = List.of(
             of("", "namespaces", "list create delete"),
             of("apps", WORKLOADS, "create"),
@@ -70,7 +75,9 @@ record RbacPermission(String group, List<String> resources, List<String> verbs, 
     static List<RbacPermission> needed(boolean attached) {
         return attached
                 ? TO_ATTACH
-                : Stream.concat(TO_ATTACH.stream(), TO_DEPLOY.stream()).toList();
+                : Stream.of(TO_ATTACH, TO_DEPLOY, TO_FENCE)
+                        .flatMap(List::stream)
+                        .toList();
     }
 
     /**

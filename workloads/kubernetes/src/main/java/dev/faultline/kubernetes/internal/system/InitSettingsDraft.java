@@ -3,10 +3,14 @@ package dev.faultline.kubernetes.internal.system;
 import dev.faultline.compose.ForeignServices;
 import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.internal.init.UnclearStackException;
+import dev.faultline.compose.internal.init.WrittenGrants;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
+import dev.faultline.compose.yaml.WrittenText;
+import dev.faultline.harness.cluster.internal.OutsideAccess;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.cluster.TestedSystem;
+import dev.faultline.kubernetes.internal.fence.NodeAccess;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.safety.KubeContextSelector;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -27,6 +31,8 @@ import java.util.stream.Stream;
 public final class InitSettingsDraft {
     private static final Pattern MANIFEST = Pattern.compile("(?m)^\\{?\\s?\"?apiVersion\"?:");
     private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$\\{(\\w+)}");
+
+    private static final String SUGGESTED = "# " + OutsideAccess.KEY;
 
     /** Manifests do not show which pods an operator will create. */
     private static final String FOR_OPERATOR = """
@@ -106,15 +112,17 @@ public final class InitSettingsDraft {
 
     private String guessed() {
         if (!sets.isEmpty()) {
-            return finished(ForeignServices.draft(compose.text(), compose.copyable(), project, target()));
+            return finished(
+                    ForeignServices.draft(compose.text(), compose.copyable(), project, target()), askForAccess());
         }
         return objects.stream()
                 .filter(GenericKubernetesResource.class::isInstance)
                 .findFirst()
                 .map(custom -> FOR_OPERATOR.formatted(
-                        ApiRequests.title(custom),
-                        custom.getMetadata().getName(),
-                        String.join(", ", target().subject())))
+                                ApiRequests.title(custom),
+                                custom.getMetadata().getName(),
+                                String.join(", ", target().subject()))
+                        + askForAccess())
                 .orElseThrow(this::noWorkloads);
     }
 
@@ -138,6 +146,32 @@ public final class InitSettingsDraft {
                 .collect(Collectors.joining());
     }
 
+    /** Only the user grants anything, so the setting is a comment. */
+    private String askForAccess() {
+        return new NodeAccess(OutsideAccess.NONE)
+                .settingFor(objects)
+                .map(setting ->
+                        "# To do: the pods reach their Kubernetes node, so a test runs only if you grant that.\n# "
+                                + setting + "\n")
+                .orElse("");
+    }
+
+    /** The lines of the setting {@code outside} in the existing settings file. */
+    private String granted() {
+        return existing(path)
+                .map(file ->
+                        grantsIn(WrittenText.of(file, file.toString())).lines().stripTrailing())
+                .filter(lines -> !lines.isEmpty())
+                .map(lines -> lines.stripIndent() + "\n")
+                .orElse("");
+    }
+
+    /** The settings file of manifests needs no heading. */
+    private static WrittenGrants grantsIn(String settings) {
+        WrittenGrants below = WrittenGrants.in(settings);
+        return below.lines().isEmpty() ? WrittenGrants.in("x-faultline:\n" + settings.indent(2)) : below;
+    }
+
     private ManifestDraftTarget target() {
         String system = "system: " + relative(path);
         return new ManifestDraftTarget(
@@ -158,18 +192,27 @@ public final class InitSettingsDraft {
         return "'" + text.replace("'", "''").replace("$", "$$") + "'";
     }
 
+    /** Whether the text has nothing of the user's but the setting {@code outside}. */
     private boolean isGuess(String text) {
+        String rest = grantsIn(text.replace(SUGGESTED, OutsideAccess.KEY)).rest();
         try {
-            return text.equals(guessed());
+            return rest.isBlank()
+                    || rest.equals(grantsIn(guessed().replace(SUGGESTED, OutsideAccess.KEY))
+                            .rest());
         } catch (UnclearStackException e) {
             return false;
         }
     }
 
-    /** Adds what only the settings of manifests need. */
-    private String finished(String draft) {
+    /**
+     * Adds what only the settings of manifests need.
+     *
+     * @param outside the lines about that setting
+     */
+    private String finished(String draft, String outside) {
         return draft
                 + askForVariables(draft)
+                + outside
                 + compose.entryService(draft, project)
                         .map(name -> "service: " + name + "  # Guess: clients connect through this Service.\n")
                         .orElse("");
@@ -191,7 +234,10 @@ public final class InitSettingsDraft {
                         "--observe: needs a StatefulSet or Deployment, and " + path + " has none");
             }
             observer = ForeignServices.observer(draft.compose.text(), draft.compose.copyable(), draft.project, paths);
-            Setting section = ForeignServices.parse(observer.trial(true), path.toString(), draft.project);
+            Setting section = ForeignServices.parse(
+                    observer.trial(true) + draft.granted(),
+                    path.toString(),
+                    SystemDescription.project(path, System.getenv()));
             candidate = request.build(client -> SystemDescription.ofFiles(
                     path, request.values(), capabilities, Optional.of(section), draft.project));
             Map<String, String> unsupported =
@@ -218,7 +264,7 @@ public final class InitSettingsDraft {
         }
 
         public String text() {
-            return draft.finished(observer.section(draft.target()));
+            return draft.finished(observer.section(draft.target()), draft.granted());
         }
 
         /** Writes the file, or replaces one that plain {@code init} wrote. Returns false if the user has changed that. */

@@ -1,6 +1,7 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.compose.ForeignServices;
+import dev.faultline.compose.internal.OutsideSetting;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
@@ -191,6 +192,7 @@ public record SystemDescription(ForeignServices settings, TestedSystem subject, 
                         section.get(RESET).map(SystemDescription::command),
                         settings.startsWithin().orElse(START_TIMEOUT),
                         settings.guarantees(),
+                        OutsideSetting.of(section),
                         secrets -> login.namesSecrets()
                                 ? login.parse(secrets, filled -> new ForeignServices(filled, outlines))
                                 : settings),

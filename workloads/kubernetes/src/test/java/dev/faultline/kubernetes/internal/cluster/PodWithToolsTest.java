@@ -56,7 +56,7 @@ class PodWithToolsTest {
                         new KubernetesClientBuilder().withConfig(config).build();
                 RunNamespace namespace = new RunNamespace(client, choice, "run", Clock.system());
                 PodWatch pods = new PodWatch(namespace)) {
-            SharedNodeContext site = new SharedNodeContext(namespace, pods, null, null, null);
+            SharedNodeContext site = new SharedNodeContext(namespace, pods, null, null, null, null);
             PodWithTools open = new PodWithTools(site, pods.all().get(0), controller);
             PodWithTools closed = new PodWithTools(site, pods.all().get(0), controller);
             closed.close();
