@@ -5,7 +5,10 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import dev.faultline.harness.cluster.docker.DockerProvider;
 import dev.faultline.harness.cluster.docker.ImageBuild;
 import dev.faultline.harness.internal.TimeoutScaling;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +26,9 @@ import java.util.function.Predicate;
 public final class StackImages {
     /** How often an image is built while another job keeps moving the name of its base. */
     private static final int BUILDS_MAX = 5;
+
+    /** The builds that can take turns for ever are cached, and therefore short. */
+    private static final Duration PAUSE_MAX = TimeoutScaling.seconds(30);
 
     private final List<ServiceImage> images = new ArrayList<>();
     private final Map<Recipe, String> ids = new HashMap<>();
@@ -92,7 +98,13 @@ public final class StackImages {
     /** A Dockerfile finds its bases by name, so a build counts only if those names had our images before and after it. */
     private String build(String name, DockerImageCli build) {
         Map<String, String> bases = bases(build);
+        Clock clock = Clock.system();
+        Duration pause = Duration.ZERO;
         for (int builds = 0; builds < BUILDS_MAX; builds++) {
+            // Two jobs that took the name back at once would spoil each other's builds in turn, so the loser waits.
+            // With the containerd image store, even equal builds have different IDs.
+            Await.until(clock, pause, pause, () -> false);
+            long began = clock.nanos();
             moved(bases).forEach(base -> tag(String.valueOf(bases.get(base)), base));
             String id =
                     ImageBuild.holdTagged(tag -> run(name, build.withTag(tag)).ifPresent(why -> {
@@ -101,6 +113,7 @@ public final class StackImages {
             if (moved(bases).isEmpty()) {
                 return id;
             }
+            pause = Duration.ofNanos(Math.min(2 * (clock.nanos() - began), PAUSE_MAX.toNanos()));
         }
         throw failed(
                 name,
