@@ -50,7 +50,8 @@ public final class StagedFile implements AutoCloseable {
                 return sibling;
             } catch (IOException e) {
                 // On a full disk that copies on write, such as ZFS or Btrfs, even overwriting may fail halfway.
-                if (!target.exists() || Files.isWritable(target.path().toAbsolutePath().resolveSibling("."))) {
+                if (!target.exists()
+                        || Files.isWritable(target.path().toAbsolutePath().resolveSibling("."))) {
                     throw e;
                 }
             }
