@@ -33,6 +33,10 @@ public final class PlainWords {
     private static final Pattern RUN = Pattern.compile("\\p{Alnum}+");
     private static final Pattern WITH_SYMBOLS = Pattern.compile("(?s)(?=.*\\d)(?=.*\\p{Alpha}).*[!#%^*~].*");
 
+    /** Letters of both cases among a password's symbols, without the punctuation of paths and names. A name may precede them. */
+    private static final Pattern MIXED_WITH_SYMBOLS =
+            Pattern.compile("(?:[\\w.-]++=)?+(?=.*[a-z])(?=.*[A-Z])(?=.*\\p{Punct})([\\p{Alnum}!#$%&*@^~]{8,}+)");
+
     /** A URL or an email address. The host is the first or the second group. */
     private static final Pattern ADDRESS =
             Pattern.compile("(?<!\\p{Alnum})\\p{Alpha}\\p{Alnum}*+://(?:[^/@]*+@)?+([\\w.-]*+)[^<>]*"
@@ -139,16 +143,29 @@ public final class PlainWords {
     private List<MatchResult> oddRuns(String text) {
         boolean withSymbols =
                 !text.contains("://") && WITH_SYMBOLS.matcher(text).matches();
+        int scrambledFrom = startOfScrambled(text);
         List<MatchResult> odd = new ArrayList<>();
         for (Matcher runs = RUN.matcher(text); runs.find(); ) {
             String run = runs.group();
             boolean readable = (publicRuns.contains(run) || WordShape.isNumberOrWord(run))
                     && !(withSymbols && run.length() <= BETWEEN_SYMBOLS_MAX && !publicWords.contains(text));
-            if (!readable) {
+            if (!readable || runs.start() >= scrambledFrom) {
                 odd.add(runs.toMatchResult());
             }
         }
         return odd;
+    }
+
+    /**
+     * Symbols cut a generated password into runs so short that each looks like a word, so those runs are judged together. Returns the
+     * text's length if it is no such password.
+     */
+    private int startOfScrambled(String text) {
+        Matcher mixed = MIXED_WITH_SYMBOLS.matcher(text);
+        boolean isScrambled = mixed.matches()
+                && !RUN.matcher(mixed.group(1)).results().allMatch(run -> publicRuns.contains(run.group()))
+                && !WordShape.isNumberOrWord(mixed.group(1).replaceAll("\\p{Punct}", ""));
+        return isScrambled ? mixed.start(1) : text.length();
     }
 
     /** A repeated run, as in {@code TLSv1.2,TLSv1.3}, counts once. */

@@ -52,9 +52,12 @@ final class WordShape {
 
     private static boolean hasUsualLetters(String letters) {
         int length = letters.length();
-        return count(letters, "aeiouy") * 5 >= length
+        long vowels = count(letters, "aeiouy");
+        // A word with many vowels, such as "visibility", may have more of the rare letters.
+        int lettersPerRare = vowels * 10 >= length * 3 ? 3 : 4;
+        return vowels * 5 >= length
                 && count(letters, "jqxz") <= 1 + length / 24
-                && count(letters, "bfjkqvwxyz") * 4 <= length;
+                && count(letters, "bfjkqvwxyz") * lettersPerRare <= length;
     }
 
     private static long count(String letters, String wanted) {

@@ -31,6 +31,8 @@ class PlainWordsTest {
                 "http://web.default.svc.cluster.local/healthcheck http://127.0.0.1:8080/",
                 "org.apache.kafka.common.serialization.StringDeserializer",
                 "elasticsearch zookeeper cockroachdb pgbouncer rabbitmq memcached keycloak clickhouse",
+                "visibility frequently libnetwork RedisBuffer AppleWebKit xforwarded",
+                "Tom&Jerry $HostName $host$request_uri %Y-%m-%dT%H:%M:%S",
                 "TLSv1.2,TLSv1.3 en_US.UTF-8 Europe/Berlin linux/amd64 scram-sha-256 rabbit@node1",
                 "redis-cli -h store -p 6379 info | grep -c '^role:master' # at 80%",
                 "until pg_isready -h db >/dev/null 2>&1; do sleep 1; done"
@@ -52,6 +54,8 @@ class PlainWordsTest {
         card 4000123412341234                           § 4000123412341234
         with ab/K7MDENG/bPxRf9CY==                      § ab/K7MDENG/bPxRf9CY==
         with k#9Fq!2x@Lm                                § k#9Fq!2x@Lm
+        with Kq$vO@Ze&wix                               § Kq$vO@Ze&wix
+        --licence=Kq$vO@Ze&wix                          § Kq$vO@Ze&wix
         with Summer2024                                 § Summer2024
         """)
     void anyOtherWordIsPrivateAndTheRestOfItsTextIsNot(String text, String word) {
@@ -71,6 +75,18 @@ class PlainWordsTest {
                 .isEmpty();
         assertThat(words.privateIn("3f2a9c1d7e")).containsExactly("3f2a9c1d7e");
         assertThat(words.privateIn("https://docs.example.test/b")).isNotEmpty();
+    }
+
+    @Test
+    void symbolsDoNotMakeARandomValueLookPlain() {
+        String alphabet = ALPHANUMERIC + "!@#$%^&*";
+        Random random = new Random(12);
+
+        Stream<String> values = Stream.generate(() -> random.ints(12, 0, alphabet.length())
+                .mapToObj(at -> alphabet.substring(at, at + 1))
+                .collect(Collectors.joining()));
+
+        assertThat(values.limit(2000).filter(PlainWords.ANY::isPlain)).hasSizeLessThan(20);
     }
 
     /** A short random value can look like a word. The manual states these rates. */

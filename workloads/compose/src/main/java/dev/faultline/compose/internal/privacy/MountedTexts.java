@@ -42,7 +42,11 @@ final class MountedTexts {
     private static final Pattern GENERATED = Pattern.compile(
             "\\.git|\\.?venv|node_modules|vendor|site-packages|__pycache__|target|dist|results|.*[.-]lock(?:\\.\\w+)?");
 
-    private static final Pattern QUOTED = Pattern.compile("\"([^\"\\s]++)\"|'([^'\\s]++)'");
+    /** A string within one line. An empty one matches too, or its second quote would open the next. */
+    private static final Pattern QUOTED = Pattern.compile("([\"'`])((?:\\\\.|(?!\\1).)*+)\\1");
+
+    /** This finds a word even after a stray quote, which makes {@link #QUOTED} take code for strings. */
+    private static final Pattern QUOTED_WORD = Pattern.compile("([\"'])((?:(?!\\1)\\S)++)\\1");
 
     /** @param lines of a configuration; for a program, its quoted strings */
     record Text(String name, List<String> lines) {}
@@ -101,7 +105,9 @@ final class MountedTexts {
         String text = content(file);
         boolean isProgram = PROGRAM.matcher(name).matches() || text.matches("(?s)#![^\\n]*(?:python|node|ruby|perl).*");
         Stream<String> lines = isProgram
-                ? QUOTED.matcher(text).results().map(string -> string.group(string.group(1) == null ? 2 : 1))
+                ? Stream.of(QUOTED, QUOTED_WORD)
+                        .flatMap(quoted -> quoted.matcher(text).results())
+                        .map(string -> string.group(2))
                 : text.lines();
         return new Text(name, lines.distinct().toList());
     }

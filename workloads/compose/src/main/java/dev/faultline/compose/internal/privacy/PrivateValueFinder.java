@@ -30,6 +30,9 @@ public final class PrivateValueFinder {
     /** The name at the start of a setting in a list or a file, such as {@code NAME=}, {@code "name":} or {@code name }. */
     private static final Pattern NAME = Pattern.compile("[\\s\"'<-]*+(\\p{Alpha}[\\w.-]*+)[\"']?[\\s=:>]");
 
+    /** A template has a variable in the place of a value. Messages and a packed Compose file need its name. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$[{(A-Z]|\\{\\{");
+
     private final Setting top;
     private final PlainWords words;
 
@@ -92,8 +95,13 @@ public final class PrivateValueFinder {
 
     /** The paths of this machine stay readable, because error messages and printed commands need them. */
     private Set<String> privateIn(String value) {
-        boolean isPath = Stream.of(value.split(File.pathSeparator))
-                .anyMatch(part -> new File(part).isAbsolute() && part.length() > 1 && new File(part).exists());
+        List<File> parts = Stream.of(value.split(File.pathSeparator))
+                .filter(part -> !words.isPlain(part) || new File(part).isAbsolute())
+                .map(File::new)
+                .toList();
+        // A login may end in a path, as in user:password:/home, so each part must be a path or plain.
+        boolean isPath = parts.stream().allMatch(File::isAbsolute)
+                && parts.stream().anyMatch(part -> part.getParent() != null && part.exists());
         return isPath && !value.matches("(?s).*\\s.*") && !value.contains("://") ? Set.of() : words.privateIn(value);
     }
 
@@ -114,7 +122,7 @@ public final class PrivateValueFinder {
             Matcher start = NAME.matcher(line);
             boolean named = start.lookingAt() && words.isPlain(start.group(1));
             note(named ? start.group(1) : file.name(), words.privateInText(line));
-            if (named && Secret.isName(start.group(1))) {
+            if ((named && Secret.isName(start.group(1))) || Secret.isName(line) || line.contains("://")) {
                 addAfterName(line);
             }
         }
@@ -122,10 +130,10 @@ public final class PrivateValueFinder {
 
     /** Many settings with such names hold no secret, as in {@code key_buffer_size}, so a plain value is masked only after its name. */
     private static void addAfterName(String line) {
-
         Secret.in(line + "\n").stream()
                 .map(Secret.Found::secret)
                 .filter(secret -> secret.value().length() >= Secret.LENGTH_MIN)
+                .filter(secret -> !REFERENCE.matcher(secret.value()).lookingAt())
                 .forEach(secret -> Secrets.add(new Secret(secret.name(), secret.value(), false)));
     }
 

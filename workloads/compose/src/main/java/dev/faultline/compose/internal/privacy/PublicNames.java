@@ -32,6 +32,7 @@ final class PublicNames {
                 texts.add(named.name());
                 List<String> keys = kind.equals("services") ? OF_SERVICE : List.of("name", "file");
                 keys.forEach(key -> below(named, key).forEach(texts::add));
+                child(named, "environment").ifPresent(variables -> texts.addAll(names(variables)));
                 child(named, "build").ifPresent(build -> addBuild(build, texts));
             }
         }
@@ -52,6 +53,17 @@ final class PublicNames {
             texts.add(build.text());
         }
         Stream.of("context", "dockerfile").flatMap(key -> below(build, key)).forEach(texts::add);
+        child(build, "args").ifPresent(arguments -> texts.addAll(names(arguments)));
+    }
+
+    /** The names in a mapping of variables, or in a list of {@code NAME=value} and {@code NAME}. */
+    private static List<String> names(Setting variables) {
+        return variables.hasEntries()
+                ? variables.entries().stream().map(Setting::name).toList()
+                : all(variables)
+                        .map(item -> item.split("=", 2)[0])
+                        .filter(name -> name.matches("[\\w.-]+"))
+                        .toList();
     }
 
     /** A run records the tested commit, which CI servers also pass on in variables. */
