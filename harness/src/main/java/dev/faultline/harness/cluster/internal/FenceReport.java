@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FenceReport(boolean fenced, @Nullable String limitation, List<String> granted, List<Blocked> blocked) {
 
+    /** What a container has tried to send. */
     public enum Kind {
         /** A TCP connection. */
         CONNECTION,

@@ -1,4 +1,4 @@
-package dev.faultline.compose.internal.init;
+package dev.faultline.compose.internal;
 
 import dev.faultline.harness.cluster.internal.OutsideAccess;
 import java.util.List;
