@@ -243,7 +243,7 @@
       <id>dist</id>
       <properties>
         <!-- As in the harness's version.properties. A release sets both with -Dfaultline.release. -->
-        <faultline.release>0.8.0-dev</faultline.release>
+        <faultline.release>0.9.0-dev</faultline.release>
       </properties>
       <build>
         <plugins>
