@@ -636,6 +636,10 @@
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${faultline.testJvms}</forkCount>
             <skipTests>${faultline.skipUnitTests}</skipTests>
+            <environmentVariables>
+              <!-- Tests must not use the developer's private directory. -->
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
+            </environmentVariables>
             <!-- A test runs beside others of its JVM only if it says so with @Execution. -->
             <properties>
               <configurationParameters>
@@ -661,6 +665,7 @@
               <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
               <!-- The suites, and the programs that they start, print every detail on unwrapped lines. -->
               <FAULTLINE_VERBOSE>1</FAULTLINE_VERBOSE>
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
             </environmentVariables>
             <!-- A failed test keeps its temporary folders, and with them its runs. JUnit logs where they are. -->
             <systemPropertyVariables>
