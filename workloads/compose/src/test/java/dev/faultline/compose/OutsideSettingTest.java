@@ -57,13 +57,13 @@ class OutsideSettingTest {
         post_start: [{command: ls, privileged: true}]     | privileged
         cap_add: [SYS_NICE, cap_sys_time, NET_ADMIN]      | SYS_TIME, NET_ADMIN
         devices: [/dev/fuse]                              | /dev/fuse
-        volumes: [./run/deep/a.sock:/a.sock:ro]           | DIR/run/deep/a.sock
-        volumes: [./link/a.sock:/a.sock]                  | DIR/link/a.sock
-        volumes: [./run:/host:ro]                         | DIR/run
+        volumes: [./run/deep/a.sock:/a.sock:ro]           | ./run/deep/a.sock
+        volumes: [./link/a.sock:/a.sock]                  | ./link/a.sock
+        volumes: [./run:/host:ro]                         | ./run
         """)
     void a_way_to_this_machine_is_refused_with_the_line_that_grants_it(String service, String needed)
             throws IOException {
-        String list = "[mail.example.test:25, " + needed.replace("DIR", folder.toString()) + "]";
+        String list = "[mail.example.test:25, " + needed + "]";
 
         assertThatThrownBy(() -> grants(service, "mail.example.test:25"))
                 .hasMessageStartingWith("compose.yaml:3: services.tool: ")

@@ -1,5 +1,6 @@
 package dev.faultline.harness.cluster.internal;
 
+import java.util.function.UnaryOperator;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
@@ -103,8 +104,14 @@ public final class HostAccess {
 
     /** The problem of a container that has these needs, with the line that grants them and the others. */
     public String refusal(Need need, Collection<Need> all) {
+        return refusal(need, all, UnaryOperator.identity());
+    }
+
+    /** The same, with each grant as this function spells it. */
+    public String refusal(Need need, Collection<Need> all, UnaryOperator<String> spelling) {
         List<String> grants = Stream.concat(
                         outside.grants().stream(), all.stream().map(Need::grant))
+                .map(spelling)
                 .toList();
         return need.clause() + ", which reaches this machine; if a test may do that, add " + OutsideAccess.line(grants);
     }

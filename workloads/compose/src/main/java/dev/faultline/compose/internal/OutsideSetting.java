@@ -1,5 +1,6 @@
 package dev.faultline.compose.internal;
 
+import java.nio.file.Path;
 import com.github.dockerjava.api.model.HostConfig;
 import dev.faultline.checkers.internal.SettingException;
 import dev.faultline.compose.yaml.Setting;
@@ -54,7 +55,15 @@ public final class OutsideSetting {
         return needs.entrySet().stream()
                 .findFirst()
                 .map(first -> new Refusal(
-                        first.getValue(), access.refusal(first.getKey(), needs.keySet()) + " under x-faultline"));
+                        first.getValue(), access.refusal(first.getKey(), needs.keySet(), grant -> portable(grant, first.getValue())) + " under x-faultline"));
+    }
+
+    /** A path in the project is relative, so that the line also holds in another checkout. */
+    private static String portable(String grant, Service service) {
+        Path project = service.at().project().path(".");
+        return grant.startsWith("/") && Path.of(grant).startsWith(project)
+                ? "./" + project.relativize(Path.of(grant))
+                : grant;
     }
 
     private static HostConfig hostConfig(Service service) {
