@@ -1,8 +1,8 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.internal.BlockedComment;
 import dev.faultline.compose.internal.PublishedPort;
 import dev.faultline.compose.internal.Service;
-import dev.faultline.compose.internal.BlockedComment;
 import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.internal.requests.RequestFile;
 import dev.faultline.compose.yaml.Setting;

@@ -1,10 +1,10 @@
 package dev.faultline.compose;
 
 import dev.faultline.compose.internal.OutsideSetting;
+import dev.faultline.compose.internal.WrittenGrants;
 import dev.faultline.compose.internal.init.DraftTarget;
 import dev.faultline.compose.internal.init.SectionDraft;
 import dev.faultline.compose.internal.init.UnclearStackException;
-import dev.faultline.compose.internal.WrittenGrants;
 import dev.faultline.compose.internal.privacy.PrivateValueFinder;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;

@@ -1,12 +1,12 @@
 package dev.faultline.compose.internal;
 
-import java.nio.file.Path;
 import com.github.dockerjava.api.model.HostConfig;
 import dev.faultline.checkers.internal.SettingException;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.internal.HostAccess;
 import dev.faultline.harness.cluster.internal.HostAccess.Need;
 import dev.faultline.harness.cluster.internal.OutsideAccess;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -55,7 +55,9 @@ public final class OutsideSetting {
         return needs.entrySet().stream()
                 .findFirst()
                 .map(first -> new Refusal(
-                        first.getValue(), access.refusal(first.getKey(), needs.keySet(), grant -> portable(grant, first.getValue())) + " under x-faultline"));
+                        first.getValue(),
+                        access.refusal(first.getKey(), needs.keySet(), grant -> portable(grant, first.getValue()))
+                                + " under x-faultline"));
     }
 
     /** A path in the project is relative, so that the line also holds in another checkout. */

@@ -1,9 +1,9 @@
 package dev.faultline.kubernetes.internal.system;
 
 import dev.faultline.compose.ForeignServices;
+import dev.faultline.compose.internal.WrittenGrants;
 import dev.faultline.compose.internal.init.StackObserver;
 import dev.faultline.compose.internal.init.UnclearStackException;
-import dev.faultline.compose.internal.WrittenGrants;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
