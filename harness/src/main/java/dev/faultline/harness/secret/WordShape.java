@@ -54,7 +54,7 @@ final class WordShape {
         int length = letters.length();
         long vowels = count(letters, "aeiouy");
         // A word with many vowels, such as "visibility", may have more of the rare letters.
-        int lettersPerRare = vowels * 10 >= length * 3 ? 3 : 4;
+        int lettersPerRare = vowels * 10 >= length * 3L ? 3 : 4;
         return vowels * 5 >= length
                 && count(letters, "jqxz") <= 1 + length / 24
                 && count(letters, "bfjkqvwxyz") * lettersPerRare <= length;
