@@ -16,6 +16,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
@@ -41,6 +42,7 @@ import java.util.Timer;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +56,15 @@ class ArchitectureTest {
     private static final String NODE = "dev.faultline.node..";
     private static final String REAL_NODE = "dev.faultline.node.real..";
     private static final String HARNESS = "dev.faultline.harness..";
+
+    /** The beginnings of the signatures that write a file directly. */
+    private static final Pattern FILE_WRITES = Pattern.compile(String.join(
+            "|",
+            "java.nio.file.Files.(write|newOutputStream|newBufferedWriter|copy\\([\\w.]+, java.nio.file.Path)",
+            "java.io.(FileOutputStream|FileWriter|PrintStream|PrintWriter).<init>\\((java.io.File|java.lang.String)\\b",
+            "(java.io.RandomAccessFile|java.nio.channels.FileChannel).write",
+            "com.fasterxml.jackson.[\\w.]+.writeValue\\(java.io.File\\b",
+            "dev.faultline.checkers.history.HistoryWriter.(create|buffered|write)"));
 
     private static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -327,6 +338,21 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .areAssignableTo(Random.class)
                 .check(ALL);
+    }
+
+    @Test
+    void filesAreWrittenOnlyThroughSafeFiles() {
+        assertThat(ALL
+                        .that(not(
+                                resideInAnyPackage(CHECKERS, NODEIMAGE, NODE, "dev.faultline.harness.internal.files")))
+                        .stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> FILE_WRITES
+                                .matcher(access.getTarget().getFullName())
+                                .lookingAt())
+                        .map(JavaAccess::getDescription))
+                .as("writes that a full disk would leave half done")
+                .isEmpty();
     }
 
     @Test

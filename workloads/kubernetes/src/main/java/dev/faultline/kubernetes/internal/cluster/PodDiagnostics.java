@@ -9,6 +9,7 @@ import dev.faultline.harness.internal.StartFailure;
 import dev.faultline.harness.internal.TimestampedLogLine;
 import dev.faultline.harness.internal.TimestampedLogWriter;
 import dev.faultline.harness.internal.UncheckedIo;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.kubernetes.internal.pods.ApiRequests;
 import dev.faultline.kubernetes.internal.pods.HelperPodSpec;
@@ -263,7 +264,7 @@ final class PodDiagnostics {
     }
 
     private static void writeLog(Path file, String stamped) throws IOException {
-        try (TimestampedLogWriter log = new TimestampedLogWriter(file, Secrets.mask(Files.newOutputStream(file)))) {
+        try (TimestampedLogWriter log = new TimestampedLogWriter(file, Secrets.mask(SafeFiles.openLines(file)))) {
             for (String line : stamped.split("(?<=\n)", 0)) {
                 TimestampedLogWriter.writeLine(log, TimestampedLogLine.of(line), StandardCharsets.UTF_8);
             }
@@ -279,7 +280,7 @@ final class PodDiagnostics {
                         if (name.endsWith(".log")) {
                             writeLog(file, text);
                         } else {
-                            Files.writeString(file, Secrets.mask(text));
+                            SafeFiles.write(file, Secrets.mask(text));
                         }
                     });
                 });

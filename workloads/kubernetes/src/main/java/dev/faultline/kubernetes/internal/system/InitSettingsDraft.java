@@ -8,6 +8,7 @@ import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.WrittenText;
 import dev.faultline.harness.cluster.internal.OutsideAccess;
+import dev.faultline.harness.internal.files.SafeFiles;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.kubernetes.internal.cluster.TestedSystem;
 import dev.faultline.kubernetes.internal.fence.NodeAccess;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,8 +106,7 @@ public final class InitSettingsDraft {
         if (Files.exists(file)) {
             throw new IllegalArgumentException(file + ": already exists");
         }
-        return Files.writeString(
-                file, new InitSettingsDraft(path, values, List.of()).guessed(), StandardOpenOption.CREATE_NEW);
+        return SafeFiles.write(file, new InitSettingsDraft(path, values, List.of()).guessed());
     }
 
     private String guessed() {
@@ -272,7 +271,7 @@ public final class InitSettingsDraft {
             if (Files.exists(file()) && !draft.isGuess(Files.readString(file()))) {
                 return false;
             }
-            Files.writeString(file(), text());
+            SafeFiles.write(file(), text());
             return true;
         }
     }
