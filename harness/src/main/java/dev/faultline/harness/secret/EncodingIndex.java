@@ -38,6 +38,14 @@ final class EncodingIndex {
         empty = false;
     }
 
+    synchronized void clear() {
+        empty = true;
+        withShortAnchor.clear();
+        for (int hash = 0; hash < byPrefix.length(); hash++) {
+            byPrefix.set(hash, null);
+        }
+    }
+
     boolean isEmpty() {
         return empty;
     }

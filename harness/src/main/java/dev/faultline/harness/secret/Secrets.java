@@ -1,5 +1,6 @@
 package dev.faultline.harness.secret;
 
+import java.util.stream.Stream;
 import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.internal.StartException;
 import java.io.OutputStream;
@@ -37,6 +38,13 @@ public final class Secrets {
     private static final EncodingIndex PRIVATE = new EncodingIndex();
 
     private Secrets() {}
+
+    /** Masks nothing any more. It is for tests of unrelated systems that share a JVM. */
+    public static void forgetAll() {
+        Stream.of(KNOWN, FIELDS, KNOWN_PRIVATE).forEach(Set::clear);
+        SECRETS.clear();
+        PRIVATE.clear();
+    }
 
     /** Masks this secret from now on. */
     public static void add(Secret secret) {

@@ -69,7 +69,7 @@ class GroupSettingsTest {
         samples.put(int.class, 1);
         samples.put(double.class, 1.0);
         samples.put(String.class, "app");
-        samples.put(String[].class, new String[] {"app"});
+        samples.put(String[].class, new String[] {"all"});
         samples.put(List.class, List.of("app"));
         samples.put(Duration.class, Duration.ofSeconds(1));
         samples.put(Ports.class, Ports.client(80));

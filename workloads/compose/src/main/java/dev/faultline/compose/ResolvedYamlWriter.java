@@ -21,6 +21,7 @@ final class ResolvedYamlWriter {
     static String withVariables(@Nullable Object plain) {
         DumpSettings settings = DumpSettings.builder()
                 .setDefaultFlowStyle(FlowStyle.BLOCK)
+                .setSplitLines(false)
                 .setSchema(Scalars.SCHEMA)
                 .build();
         return new Dump(settings).dumpToString(plain);

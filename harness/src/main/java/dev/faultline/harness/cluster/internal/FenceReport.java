@@ -28,11 +28,16 @@ public record FenceReport(boolean fenced, @Nullable String limitation, List<Stri
      *
      * @param host a name or an address; empty if it is unknown
      * @param port 0 if there is none
+     * @param address where the packets went, if the host is a name. The program may have used either
      */
-    public record Blocked(String container, Kind kind, String host, int port, long count) {
+    public record Blocked(String container, Kind kind, String host, int port, long count, @Nullable String address) {
+        public Blocked(String container, Kind kind, String host, int port, long count) {
+            this(container, kind, host, port, count, null);
+        }
+
         /** The same destination with another count. */
         public Blocked times(long other) {
-            return new Blocked(container, kind, host, port, other);
+            return new Blocked(container, kind, host, port, other, address);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.faultline.harness.internal.files;
 
+import java.nio.file.OpenOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -12,8 +13,8 @@ final class LineFileStream extends ReportingFileStream {
     private long endOfLastLine;
     private @Nullable IOException failure;
 
-    LineFileStream(Path file) {
-        super(file, file);
+    LineFileStream(Path file, OpenOption... options) {
+        super(file, file, options);
         this.file = file;
     }
 

@@ -1,5 +1,6 @@
 package dev.faultline.harness.internal.files;
 
+import java.nio.file.OpenOption;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -11,10 +12,10 @@ class ReportingFileStream extends OutputStream {
     private final OutputStream out;
 
     /** @param reported the path that a failure names */
-    ReportingFileStream(Path file, Path reported) {
+    ReportingFileStream(Path file, Path reported, OpenOption... options) {
         this.reported = reported;
         try {
-            this.out = Files.newOutputStream(file);
+            this.out = Files.newOutputStream(file, options);
         } catch (IOException e) {
             throw WriteFailedException.of(reported, e);
         }

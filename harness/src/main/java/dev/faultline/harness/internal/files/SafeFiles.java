@@ -108,4 +108,9 @@ public final class SafeFiles {
     public static OutputStream openLines(Path file) {
         return new LineFileStream(file);
     }
+
+    /** Like {@link #openLines}, but fails if the file exists. */
+    public static OutputStream createLines(Path file) {
+        return new LineFileStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    }
 }

@@ -67,6 +67,7 @@ public record FenceSentences(FenceReport report) {
         String destination = attempts.host().isEmpty()
                 ? "the outside"
                 : attempts.host() + (attempts.port() == 0 ? "" : ":" + attempts.port());
+        destination += attempts.address() == null ? "" : " (" + attempts.address() + ")";
         return String.format(
                 Locale.ROOT, "%,d %s from %s to %s", attempts.count(), noun, attempts.container(), destination);
     }

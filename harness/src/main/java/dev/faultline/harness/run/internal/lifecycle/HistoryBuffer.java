@@ -81,7 +81,7 @@ public final class HistoryBuffer {
 
     private void spill() {
         try {
-            HistoryWriter out = HistoryWriter.to(new BufferedOutputStream(SafeFiles.openLines(file), BLOCK_BYTES));
+            HistoryWriter out = HistoryWriter.to(new BufferedOutputStream(SafeFiles.createLines(file), BLOCK_BYTES));
             writer = out;
             for (Event event : events) {
                 out.append(event);

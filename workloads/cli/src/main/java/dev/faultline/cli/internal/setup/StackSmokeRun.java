@@ -1,5 +1,9 @@
 package dev.faultline.cli.internal.setup;
 
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.HashSet;
+import java.util.Set;
 import dev.faultline.checkers.history.History;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.GracefulShutdown;
@@ -58,6 +62,7 @@ final class StackSmokeRun {
     private final List<String> services;
     private final Test test;
     private final List<FenceReport> fences = new ArrayList<>();
+    private final Set<String> printed = new HashSet<>();
     private long runBegan;
     private TestDurations durations = new TestDurations(Duration.ZERO, Duration.ZERO);
 
@@ -264,9 +269,10 @@ final class StackSmokeRun {
     private void print(FenceReport fence) {
         fences.add(fence);
         FenceSentences sentences = new FenceSentences(fence);
-        sentences.blocked().ifPresent(console::line);
-        sentences.remedy().ifPresent(console::line);
-        sentences.limitation().ifPresent(console::line);
+        Stream.of(sentences.blocked(), sentences.remedy(), sentences.limitation())
+                .flatMap(Optional::stream)
+                .filter(printed::add)
+                .forEach(console::line);
     }
 
     private int print(ServiceStatusReport report, RunFolder folder) {
