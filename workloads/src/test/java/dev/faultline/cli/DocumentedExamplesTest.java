@@ -87,7 +87,7 @@ class DocumentedExamplesTest {
     @MethodSource("files")
     void every_compose_file_is_a_system(String example) throws IOException {
         Path file = Files.writeString(folder.resolve("compose.yaml"), example);
-        assertThat(ComposeSystem.read(file, "compose.yaml", Map.of("DB_PASSWORD", "example"))
+        assertThat(ComposeSystem.read(file, "compose.yaml", Map.of("DB_PASSWORD", "Zk81documented"))
                         .system()
                         .ports()
                         .client())

@@ -37,6 +37,7 @@ class ReplayedDecisionsTest {
         return Terminal.run(
                 "replay",
                 "--story",
+                "--trust",
                 Files.writeString(folder.resolve("edited.json"), file.toString())
                         .toString());
     }
