@@ -1,6 +1,5 @@
 package dev.faultline.harness.secret;
 
-import java.util.stream.Stream;
 import dev.faultline.checkers.internal.BadInputException;
 import dev.faultline.harness.internal.StartException;
 import java.io.OutputStream;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

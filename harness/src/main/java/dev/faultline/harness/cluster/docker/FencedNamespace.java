@@ -127,7 +127,13 @@ final class FencedNamespace {
             String[] words = line.split(" ", -1);
             Kind kind = Kind.valueOf(words[0]);
             String host = kind == Kind.LOOKUP ? words[1] : names.getOrDefault(words[1], words[1]);
-            Blocked attempts = new Blocked(container, kind, host, Integer.parseInt(words[2]), Long.parseLong(words[3]), host.equals(words[1]) ? null : words[1]);
+            Blocked attempts = new Blocked(
+                    container,
+                    kind,
+                    host,
+                    Integer.parseInt(words[2]),
+                    Long.parseLong(words[3]),
+                    host.equals(words[1]) ? null : words[1]);
             (kind == Kind.LOOKUP ? lookups : blocked).add(attempts);
         }
         long rejected = REJECTED.matcher(parts[0])

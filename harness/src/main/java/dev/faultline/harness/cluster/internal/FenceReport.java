@@ -30,7 +30,13 @@ public record FenceReport(boolean fenced, @Nullable String limitation, List<Stri
      * @param port 0 if there is none
      * @param address where the packets went, if the host is a name. The program may have used either
      */
-    public record Blocked(String container, Kind kind, String host, int port, long count, @Nullable String address) {
+    public record Blocked(
+            String container,
+            Kind kind,
+            String host,
+            int port,
+            long count,
+            @Nullable String address) {
         public Blocked(String container, Kind kind, String host, int port, long count) {
             this(container, kind, host, port, count, null);
         }

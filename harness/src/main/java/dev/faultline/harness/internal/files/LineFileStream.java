@@ -1,7 +1,7 @@
 package dev.faultline.harness.internal.files;
 
-import java.nio.file.OpenOption;
 import java.io.IOException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.faultline.harness.internal.files;
 
-import java.nio.file.OpenOption;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 
 /** Writes a file and throws only {@link WriteFailedException}, so that a copy's caller can tell its target's failure from its source's. */

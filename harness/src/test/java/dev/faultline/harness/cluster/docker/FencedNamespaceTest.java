@@ -95,7 +95,9 @@ class FencedNamespaceTest {
         assertThat(reading(RULES, counted).blocked())
                 .map(Blocked::host)
                 .containsExactly("host-gateway", "host.docker.internal", "api.example.test");
-        assertThat(reading(RULES, counted).blocked()).map(Blocked::address).containsExactly("10.213.0.1", "172.17.0.1", "192.0.2.7");
+        assertThat(reading(RULES, counted).blocked())
+                .map(Blocked::address)
+                .containsExactly("10.213.0.1", "172.17.0.1", "192.0.2.7");
     }
 
     @Test

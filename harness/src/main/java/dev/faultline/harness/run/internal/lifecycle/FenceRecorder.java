@@ -79,7 +79,8 @@ record FenceRecorder(RunContext run) {
         Map<Blocked, Long> counts = new LinkedHashMap<>();
         for (Blocked each : report.blocked()) {
             if (each.kind() != Kind.LOOKUP || isOutside(each.host().toLowerCase(Locale.ROOT), ownNames)) {
-                Blocked key = new Blocked(each.container(), each.kind(), Secrets.mask(each.host()), each.port(), 0, each.address());
+                Blocked key = new Blocked(
+                        each.container(), each.kind(), Secrets.mask(each.host()), each.port(), 0, each.address());
                 counts.merge(key, each.count(), Long::sum);
             }
         }

@@ -1,9 +1,5 @@
 package dev.faultline.cli.internal.setup;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.Set;
 import dev.faultline.checkers.history.History;
 import dev.faultline.cli.internal.console.ExitCode;
 import dev.faultline.cli.internal.console.GracefulShutdown;
@@ -42,11 +38,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.Stream;
 
 /** Starts a stack for {@code init} or {@code record}: a run of a few seconds without faults, which is not stored. */
 final class StackSmokeRun {
