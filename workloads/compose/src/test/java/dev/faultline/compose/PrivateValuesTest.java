@@ -84,6 +84,19 @@ class PrivateValuesTest {
     }
 
     @Test
+    void a_build_argument_is_readable_only_if_it_names_an_image() throws IOException {
+        write("app/Dockerfile", "ARG BASE=debian\nFROM ${BASE}\nARG LICENCE\nRUN install $LICENCE\n");
+
+        Origin origin = read("""
+            services:
+              app: {build: {context: app, args: {BASE: "${BASE}", LICENCE: "${LICENCE}"}}}
+            x-faultline: {port: 1, client: {probe: GET /orders}}
+            """, Map.of("BASE", "acme/base:2b31733d3f29", "LICENCE", "Pw7xQ9zK2"));
+
+        assertThat(origin.variables().values()).isEqualTo(Map.of("BASE", "acme/base:2b31733d3f29"));
+    }
+
+    @Test
     void a_variable_in_the_section_declares_nothing_and_a_declared_password_stays_a_secret() throws IOException {
         Origin origin = read("""
             services: {app: {image: app}}

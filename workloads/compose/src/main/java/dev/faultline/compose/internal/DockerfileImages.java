@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the images that a Dockerfile builds on, copies from or mounts. */
-final class DockerfileImages {
+public final class DockerfileImages {
     private static final Pattern FROM = Pattern.compile("(?i)FROM\\s+(?:--\\S+\\s+)*(\\S+)(?:\\s+AS\\s+(\\S+))?");
     private static final Pattern SOURCE = Pattern.compile("(?:\\s--|[=,])from=([^\\s,]+)");
     private static final Pattern DEFAULT = Pattern.compile("\\s(\\w+)=(\\S*)");
@@ -21,7 +21,7 @@ final class DockerfileImages {
     private DockerfileImages() {}
 
     /** @param given the build's arguments */
-    static Set<String> of(String dockerfile, Map<String, String> given) {
+    public static Set<String> of(String dockerfile, Map<String, String> given) {
         Map<String, String> arguments = new HashMap<>(given);
         Set<String> stages = new HashSet<>();
         Set<String> images = new LinkedHashSet<>();

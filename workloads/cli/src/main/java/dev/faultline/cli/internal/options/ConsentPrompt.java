@@ -36,6 +36,7 @@ public final class ConsentPrompt {
      * @param request what would be run or allowed; its control characters are escaped, so that it cannot hide a part of itself
      * @throws IllegalArgumentException in one line if the user declines, or if there is no terminal
      */
+    @SuppressWarnings("SystemConsoleNull") // Before Java 22, null is the only sign.
     static void require(String subject, String reason, String request) {
         if (trusting) {
             return;

@@ -1,11 +1,18 @@
 package dev.faultline.compose.internal.privacy;
 
+import dev.faultline.compose.internal.DockerfileImages;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.internal.GitQueries;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -54,6 +61,39 @@ final class PublicNames {
         }
         Stream.of("context", "dockerfile").flatMap(key -> below(build, key)).forEach(texts::add);
         child(build, "args").ifPresent(arguments -> texts.addAll(names(arguments)));
+        texts.addAll(DockerfileImages.of(dockerfile(build), arguments(build)));
+    }
+
+    /** Empty for a remote context. The build itself reports a file that is missing. */
+    private static String dockerfile(Setting build) {
+        String context = build.isText()
+                ? build.text()
+                : below(build, "context").findFirst().orElse(".");
+        String name = below(build, "dockerfile").findFirst().orElse("Dockerfile");
+        return below(build, "dockerfile_inline").findFirst().orElseGet(() -> {
+            try {
+                return Files.readString(build.project().path(context).resolve(name), StandardCharsets.ISO_8859_1);
+            } catch (IOException | InvalidPathException e) {
+                return "";
+            }
+        });
+    }
+
+    /** An argument without a value has that of the variable. */
+    private static Map<String, String> arguments(Setting build) {
+        Map<String, String> arguments = new HashMap<>();
+        child(build, "args").ifPresent(given -> {
+            Stream<String> items = given.hasEntries()
+                    ? given.entries().stream().map(entry -> entry.name() + (entry.isText() ? "=" + entry.text() : ""))
+                    : all(given);
+            items.map(item -> item.split("=", 2))
+                    .forEach(parts -> arguments.put(
+                            parts[0],
+                            parts.length == 2
+                                    ? parts[1]
+                                    : build.project().variables().getOrDefault(parts[0], "")));
+        });
+        return arguments;
     }
 
     /** The names in a mapping of variables, or in a list of {@code NAME=value} and {@code NAME}. */
