@@ -234,7 +234,7 @@ public final class InitSettingsDraft {
             }
             observer = ForeignServices.observer(draft.compose.text(), draft.compose.copyable(), draft.project, paths);
             Setting section = ForeignServices.parse(
-                    observer.trial(true) + draft.granted(),
+                    observer.trial(true) + draft.granted().indent(2), // as in a Compose file
                     path.toString(),
                     SystemDescription.project(path, System.getenv()));
             candidate = request.build(client -> SystemDescription.ofFiles(
