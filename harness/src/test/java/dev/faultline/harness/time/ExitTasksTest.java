@@ -21,7 +21,7 @@ class ExitTasksTest {
         }
     }
 
-    /** A process that is told to end during its work, and then halts as a run does. */
+    /** A process that gets a signal during its work, and then halts as a run does. */
     static final class Stopped {
         public static void main(String[] arguments) throws InterruptedException {
             ExitTasks.add(() -> System.out.println("task"));

@@ -1,4 +1,7 @@
-/** Capabilities of clusters that only built-in faults use, and commands on the machine that runs the test. */
+/**
+ * Capabilities of clusters that only built-in faults use, the grants and the report of the fence that all providers share, and commands on
+ * the machine that runs the test.
+ */
 @NullMarked
 package dev.faultline.harness.cluster.internal;
 

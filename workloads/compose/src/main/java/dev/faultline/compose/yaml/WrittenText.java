@@ -29,17 +29,6 @@ public final class WrittenText {
         return TextFiles.read(file, name);
     }
 
-    /** Appends text in the file's encoding. */
-    public static void append(Path file, String name, String text) {
-        try {
-            SafeFiles.append(file, text.getBytes(TextFiles.charset(Files.readAllBytes(file))));
-        } catch (WriteFailedException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(name + ": cannot be read: " + e.getMessage(), e);
-        }
-    }
-
     /** Changes the text of a file, and keeps its encoding. */
     public static void edit(Path file, String name, UnaryOperator<String> change) {
         try {
