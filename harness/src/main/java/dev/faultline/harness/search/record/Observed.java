@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
     @JsonSubTypes.Type(value = CallsSeen.class, name = "calls"),
     @JsonSubTypes.Type(value = CrashPointsSeen.class, name = "crash-points"),
     @JsonSubTypes.Type(value = CatchUpsSeen.class, name = "catch-ups"),
-    @JsonSubTypes.Type(value = ImagesSeen.class, name = "crash-images")
+    @JsonSubTypes.Type(value = ImagesSeen.class, name = "crash-images"),
+    @JsonSubTypes.Type(value = DeploymentSeen.class, name = "deployment")
 })
-public sealed interface Observed permits CallsSeen, CrashPointsSeen, CatchUpsSeen, ImagesSeen {}
+public sealed interface Observed permits CallsSeen, CrashPointsSeen, CatchUpsSeen, ImagesSeen, DeploymentSeen {}
