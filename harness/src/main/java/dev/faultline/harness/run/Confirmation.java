@@ -62,6 +62,9 @@ final class Confirmation {
 
     /** @param knownSymptoms those of the fatal log lines that did not end the search */
     static void confirm(FreshRuns fresh, Set<String> knownSymptoms, RunFolder folder) throws InterruptedException {
+        if (fresh.test().settings().searchUpgrade()) {
+            return; // Such a search repeats its alarms itself.
+        }
         UnaryOperator<String> groupOf = node -> Json.read(folder.test(), TestRecord.class)
                 .topology()
                 .groupOf(node)

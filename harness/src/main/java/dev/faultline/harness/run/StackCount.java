@@ -12,7 +12,9 @@ final class StackCount {
     private StackCount() {}
 
     static int of(Test test, TrialBoard.Plan plan) {
-        if (!canRunSideBySide(test.system()) || test.capture()) {
+        if (!canRunSideBySide(test.system())
+                || test.capture()
+                || test.settings().searchUpgrade()) {
             return 1;
         }
         // A stack is worth its start only if it then has work for as long again.

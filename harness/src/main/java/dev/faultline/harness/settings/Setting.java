@@ -106,6 +106,9 @@ public final class Setting<T> {
     public static final Setting<List<String>> FAULTS_LEFT_OUT =
             new Setting<>("faultsLeftOut", null, SettingSyntax.objects());
 
+    /** Whether the workload is a journey and the only fault is an upgrade, so that a search replays the journey at each stage. */
+    public static final Setting<Boolean> DEPLOYMENT_SEARCH = new Setting<>("deploymentSearch", "false", flag());
+
     public static final Setting<Integer> STACKS = row("--stacks", null, whole());
 
     /** The name under which the test history keeps the trials of a search; empty if the test has none. */

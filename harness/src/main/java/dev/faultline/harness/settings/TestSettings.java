@@ -100,16 +100,27 @@ public final class TestSettings {
 
     /** A copy with the flags that its traps imply. */
     public TestSettings withFlagsOfTraps() {
-        return trapsImplyFlags() ? with(Setting.RAPID, true).with(Setting.SAFETY_ONLY, true) : this;
+        return needSearch() ? with(Setting.RAPID, true).with(Setting.SAFETY_ONLY, true) : this;
     }
 
     /** A copy without those flags, which describes the same test. */
     public TestSettings withoutFlagsOfTraps() {
-        return trapsImplyFlags() ? without(Setting.RAPID, Setting.SAFETY_ONLY) : this;
+        return needSearch() ? without(Setting.RAPID, Setting.SAFETY_ONLY) : this;
     }
 
-    private boolean trapsImplyFlags() {
-        return get(Setting.TRAP).needSearch();
+    /** Whether a search drives the clients and the faults. */
+    public boolean needSearch() {
+        return get(Setting.TRAP).needSearch() || get(Setting.DEPLOYMENT_SEARCH);
+    }
+
+    /** Whether that search changes the stack's version: it replays a journey during a deployment, or interrupts the migration. */
+    public boolean searchUpgrade() {
+        return get(Setting.DEPLOYMENT_SEARCH) || get(Setting.TRAP).interruptMigration();
+    }
+
+    /** Whether the search sends one operation at a time, without a plan of faults. */
+    public boolean sendSingleOperations() {
+        return get(Setting.TRAP).areAtCalls() || searchUpgrade();
     }
 
     /** A copy with these five settings of Prometheus. */

@@ -9,7 +9,9 @@ import dev.faultline.harness.fault.call.CallTrap;
 import dev.faultline.harness.fault.trap.TrapSpec.CallChain;
 import dev.faultline.harness.fault.trap.TrapSpec.CallSearch;
 import dev.faultline.harness.fault.trap.TrapSpec.EveryCatchUp;
+import dev.faultline.harness.fault.trap.TrapSpec.EveryMigrationCall;
 import dev.faultline.harness.fault.trap.TrapSpec.Everywhere;
+import dev.faultline.harness.fault.trap.TrapSpec.MigrationTrap;
 import dev.faultline.harness.fault.trap.TrapSpec.Plain;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.relay.CallMessage;
@@ -34,10 +36,12 @@ public final class TrapParser {
     private static final String NUMBER = "([1-9][0-9]{0,8})";
 
     private static final Pattern AT_CALLS =
-            Pattern.compile("(?s)(\\S+\\s+)?(every-(call|write|pair)s?|before|after)\\b.*");
+            Pattern.compile("(?s)(\\S+\\s+)?(every-(call|write|pair|migration)s?|before|after)\\b.*");
     private static final Pattern CALL_SEARCH = Pattern.compile("(?:(\\S+) )?every-(call|write|pair)");
     private static final Pattern NAMED_CALL =
             Pattern.compile("(\\S+) (before|after) ([^/ ]+)/([^/ ]+) (\\S.*?)(?: (\\d+))?(?: = (\\w+))?");
+
+    private static final Pattern MIGRATION_SEARCH = Pattern.compile("(?:(\\S+) )?" + EveryMigrationCall.WORD);
 
     private static final Pattern CATCH_UP_SEARCH = Pattern.compile("(?:(\\S+) )?" + EveryCatchUp.WORD);
     private static final Pattern NAMED_CATCH_UP = Pattern.compile("(\\S+)(?: (.+))? during (catch-up\\S*)");
@@ -74,12 +78,15 @@ public final class TrapParser {
         return AT_CALLS.matcher(text.strip()).matches();
     }
 
-    /** Reads a search at calls or a chain of named calls, for an option with any name. */
+    /** Reads a search at calls, a chain of named calls or a trap in a migration, for an option with any name. */
     public static TrapSpec atCalls(String option, String text) {
         String plain = singleSpaced(text);
         Matcher search = CALL_SEARCH.matcher(plain);
         if (search.matches()) {
             return callSearch(option, search);
+        }
+        if (plain.endsWith(MigrationTrap.SUFFIX) || plain.matches("(\\S+ )?every-migration.*")) {
+            return inMigration(option, plain);
         }
         List<CallTrap> chain = Stream.of(plain.split(CallTrap.THEN, -1))
                 .map(part -> atNamedCall(option, part, plain))
@@ -90,6 +97,28 @@ public final class TrapParser {
                     option + ": 'then' joins two traps, each a reset, a close or a kill, not '" + plain + "'");
         }
         return new CallChain(chain);
+    }
+
+    private static TrapSpec inMigration(String option, String text) {
+        Matcher search = MIGRATION_SEARCH.matcher(text);
+        if (search.matches()) {
+            return new EveryMigrationCall(
+                    Optional.ofNullable(search.group(1)).map(word -> migrationEffect(option, word)));
+        }
+        String named = text.replaceFirst(MigrationTrap.SUFFIX + "$", "");
+        if (named.contains(CallTrap.THEN) || !NAMED_CALL.matcher(named).matches()) {
+            throw new IllegalArgumentException(option + ": must be '[kill|race] " + EveryMigrationCall.WORD
+                    + "' or 'kill|race before|after CALLER/CALLEE CALL [N]" + MigrationTrap.SUFFIX + "', not '" + text
+                    + "'");
+        }
+        return new MigrationTrap(new CallTrap(
+                migrationEffect(option, named.split(" ", 2)[0]),
+                atNamedCall(option, named, text).point()));
+    }
+
+    private static CallEffect migrationEffect(String option, String word) {
+        return OptionValueParser.lookUp(
+                option, "effect in a migration", word, Words.byName(EveryMigrationCall.EFFECTS, CallEffect::word));
     }
 
     private static CallSearch callSearch(String option, Matcher words) {

@@ -11,6 +11,8 @@ import java.util.Optional;
 public sealed interface TrapSpec
         permits TrapSpec.CallSearch,
                 TrapSpec.CallChain,
+                TrapSpec.EveryMigrationCall,
+                TrapSpec.MigrationTrap,
                 TrapSpec.Everywhere,
                 ProvokedTrap,
                 TrapSpec.EveryCatchUp,
@@ -67,6 +69,35 @@ public sealed interface TrapSpec
         @Override
         public String text() {
             return CallTrap.text(traps);
+        }
+    }
+
+    /**
+     * A search at the durable calls with which the new version starts, as in {@code kill every-migration-call}.
+     *
+     * @param effect empty for all of {@link #EFFECTS}
+     */
+    record EveryMigrationCall(Optional<CallEffect> effect) implements TrapSpec {
+        public static final String WORD = "every-migration-call";
+        public static final List<CallEffect> EFFECTS = List.of(CallEffect.KILL, CallEffect.RACE);
+
+        public List<CallEffect> effects() {
+            return effect.map(List::of).orElse(EFFECTS);
+        }
+
+        @Override
+        public String text() {
+            return effect.map(one -> one.word() + " ").orElse("") + WORD;
+        }
+    }
+
+    /** A trap at one of those calls, as in {@code kill after app/db COMMIT 3 during upgrade}. Only durable calls count as occurrences. */
+    record MigrationTrap(CallTrap trap) implements TrapSpec {
+        public static final String SUFFIX = " during upgrade";
+
+        @Override
+        public String text() {
+            return trap.text() + SUFFIX;
         }
     }
 

@@ -3,7 +3,9 @@ package dev.faultline.harness.fault.trap;
 import dev.faultline.harness.fault.trap.TrapSpec.CallChain;
 import dev.faultline.harness.fault.trap.TrapSpec.CallSearch;
 import dev.faultline.harness.fault.trap.TrapSpec.EveryCatchUp;
+import dev.faultline.harness.fault.trap.TrapSpec.EveryMigrationCall;
 import dev.faultline.harness.fault.trap.TrapSpec.Everywhere;
+import dev.faultline.harness.fault.trap.TrapSpec.MigrationTrap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -47,6 +49,16 @@ public record Traps(List<TrapSpec> all) {
         return has(CallSearch.class) || has(CallChain.class);
     }
 
+    /** Whether the test searches the calls of a migration, or has traps at named ones. */
+    public boolean interruptMigration() {
+        return has(EveryMigrationCall.class) || has(MigrationTrap.class);
+    }
+
+    /** Whether a search at calls, of operations or of a migration, plans all its trials before the first. */
+    public boolean planTrials() {
+        return has(CallSearch.class) || has(EveryMigrationCall.class);
+    }
+
     /** Whether the test searches the pairs of a journey's writes. */
     public boolean raceEveryPair() {
         return all.contains(CallSearch.EVERY_PAIR);
@@ -63,7 +75,7 @@ public record Traps(List<TrapSpec> all) {
 
     /** Whether a search drives the clients and the faults. */
     public boolean needSearch() {
-        return areAtCalls() || areProvoked();
+        return areAtCalls() || areProvoked() || interruptMigration();
     }
 
     /** The faults that are to interrupt catch-ups. */

@@ -58,7 +58,7 @@ public final class Telling {
                 test.shape().nodes() == 1 ? "node" : "nodes",
                 place(provider),
                 test.workload().name(),
-                test.settings().get(Setting.TRAP).areAtCalls()
+                test.settings().sendSingleOperations()
                         ? "single operations"
                         : Amounts.plain(test.shape().timeLimit().toMillis() / 1000.0)
                                 + (mayLowerRate ? " s at up to " : " s at ")

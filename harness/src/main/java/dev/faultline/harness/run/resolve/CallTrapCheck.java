@@ -30,46 +30,30 @@ final class CallTrapCheck {
     private static final String OPTION = Setting.TRAP.name();
     private static final String SUBJECT = OPTION + ": traps at calls ";
 
+    private static final List<Setting<?>> EXCLUDED = List.of(
+            Setting.SCHEDULE,
+            Setting.OPEN_LOOP,
+            Setting.OBJECTIVES,
+            Setting.BACKUP_AT,
+            Setting.OVERLAP,
+            Setting.FAULT_LIMITS,
+            Setting.FIRST_FAULT,
+            Setting.FINAL_RESTART,
+            Setting.FINAL_FAILOVER,
+            Setting.CRASH_IMAGES);
+
     private CallTrapCheck() {}
 
     /** Returns the effects that the test asks for. */
     static List<String> validate(FaultKindResolver selection) {
         TestSettings settings = selection.settings();
         Traps traps = settings.get(Setting.TRAP);
-        if (traps.areMixed()) {
-            throw new IllegalArgumentException(OPTION
-                    + ": searches, named calls and other forms of trap cannot be mixed; give each a test of its own");
-        }
         List<CallTrap> named = traps.only(CallChain.class).stream()
                 .flatMap(chain -> chain.traps().stream())
                 .toList();
-        if (!selection.provider().offers(Capability.LOCAL_CONTAINERS)) {
-            throw new IllegalArgumentException(SUBJECT + "need provider docker, not "
-                    + selection.provider().name());
-        }
-        requireTiers(selection, named);
-        for (Setting<?> other : List.of(
-                Setting.FAULTS,
-                Setting.SCHEDULE,
-                Setting.OPEN_LOOP,
-                Setting.OBJECTIVES,
-                Setting.BACKUP_AT,
-                Setting.OVERLAP,
-                Setting.FAULT_LIMITS,
-                Setting.FIRST_FAULT,
-                Setting.FINAL_RESTART,
-                Setting.FINAL_FAILOVER,
-                Setting.CRASH_IMAGES)) {
-            if (!settings.isDefault(other)) {
-                throw new IllegalArgumentException(
-                        SUBJECT + "time the operations and the faults themselves, so leave out " + other);
-            }
-        }
-        if (selection.system() instanceof HasChecks declared
-                && (declared.lacksClient() || !declared.loads().isEmpty())) {
-            throw new IllegalArgumentException(
-                    SUBJECT + "send one operation at a time, so they need a declared client, and no load command");
-        }
+        requireUnmixedInContainers(selection, SUBJECT);
+        requireTiers(selection, named, List.of());
+        requireSingleOperations(selection, SUBJECT, List.of(Setting.FAULTS));
         return Stream.concat(
                         traps.only(CallSearch.class).stream().flatMap(search -> search.effects().stream()),
                         named.stream().map(CallTrap::effect))
@@ -81,13 +65,41 @@ final class CallTrapCheck {
                 .toList();
     }
 
+    /** @param subject begins the error, and is a plural */
+    static void requireUnmixedInContainers(FaultKindResolver selection, String subject) {
+        if (selection.settings().get(Setting.TRAP).areMixed()) {
+            throw new IllegalArgumentException(OPTION
+                    + ": searches, named calls and other forms of trap cannot be mixed; give each a test of its own");
+        }
+        if (!selection.provider().offers(Capability.LOCAL_CONTAINERS)) {
+            throw new IllegalArgumentException(subject + "need provider docker, not "
+                    + selection.provider().name());
+        }
+    }
+
+    /** @param alsoExcluded further settings that the test must leave out */
+    static void requireSingleOperations(FaultKindResolver selection, String subject, List<Setting<?>> alsoExcluded) {
+        for (Setting<?> other :
+                Stream.concat(alsoExcluded.stream(), EXCLUDED.stream()).toList()) {
+            if (!selection.settings().isDefault(other)) {
+                throw new IllegalArgumentException(
+                        subject + "time the operations and the faults themselves, so leave out " + other);
+            }
+        }
+        if (selection.system() instanceof HasChecks declared
+                && (declared.lacksClient() || !declared.loads().isEmpty())) {
+            throw new IllegalArgumentException(
+                    subject + "send one operation at a time, so they need a declared client, and no load command");
+        }
+    }
+
     /** Only a search can drive a journey. */
     static void requireTrapForJourney(TestSettings settings, Workload<?> workload) {
-        if (workload instanceof ReplaysJourney && !settings.get(Setting.TRAP).areAtCalls()) {
+        if (workload instanceof ReplaysJourney && !settings.sendSingleOperations()) {
             throw new SettingException(
                     "--workload",
                     "journey runs only with traps at calls, as in run --trap " + CallSearch.EVERY_WRITE.text()
-                            + "; any other test needs another workload under client, such as set or probe");
+                            + ", or with upgrade as its only fault; any other test needs another workload under client, such as set or probe");
         }
     }
 
@@ -124,9 +136,10 @@ final class CallTrapCheck {
     /** Only a search at calls plans all its trials before the first. */
     static void requireSearchForSelection(TestSettings settings) {
         for (Setting<?> option : Setting.OF_SELECTION) {
-            if (settings.has(option) && !settings.get(Setting.TRAP).has(CallSearch.class)) {
+            if (settings.has(option) && !settings.get(Setting.TRAP).planTrials()) {
                 throw new SettingException(
-                        option.name(), "needs a search at calls, as with --trap every-write or --trap every-call");
+                        option.name(),
+                        "needs a search at calls, as with --trap every-write, every-call or every-migration-call");
             }
         }
     }
@@ -137,13 +150,15 @@ final class CallTrapCheck {
         }
     }
 
-    private static void requireTiers(FaultKindResolver selection, List<CallTrap> named) {
+    /** @param jobs the services that run once, and whose calls the test sees too */
+    static void requireTiers(FaultKindResolver selection, List<CallTrap> named, List<String> jobs) {
         SystemUnderTest system = selection.system();
         Topology topology = system.topology(InitialNodeNames.of(selection.nodes()));
         List<String> groups =
                 topology.groups().stream().map(Topology.Group::name).toList();
         List<String> ungrouped = StackHosts.ungrouped(system, topology);
-        List<String> tiers = Stream.concat(groups.stream(), ungrouped.stream()).toList();
+        List<String> tiers =
+                Stream.of(groups, ungrouped, jobs).flatMap(List::stream).toList();
         List<String> callers = system instanceof ServesOneApplication ? List.of(RelayedLinks.APPLICATION) : tiers;
         if ((groups.isEmpty() || tiers.size() < 2) && !(system instanceof ServesOneApplication)) {
             throw new IllegalArgumentException(SUBJECT + "need a service with at least two groups, but " + system.name()
@@ -158,7 +173,9 @@ final class CallTrapCheck {
                 throw OptionValueParser.unknown(OPTION, "caller", point.caller(), callers);
             } else if (!callees.contains(point.callee())) {
                 throw OptionValueParser.unknown(OPTION, "callee in another group", point.callee(), callees);
-            } else if (trap.effect() == CallEffect.KILL && ungrouped.contains(point.caller())) {
+            } else if (trap.effect() == CallEffect.KILL
+                    && ungrouped.contains(point.caller())
+                    && !selection.settings().searchUpgrade()) {
                 throw new IllegalArgumentException(
                         OPTION + ": " + point.caller() + " is in no group, so it cannot be killed; add it to groups");
             }

@@ -63,7 +63,9 @@ public final class FaultPlanner {
     /** The faults of the schedule if there is one, and otherwise a mix that the seed draws. */
     public Chosen plan(Seed seed) {
         Duration timeLimit = SettingChecks.time("--time-limit", settings.get(Setting.TIME_LIMIT));
-        if (settings.get(Setting.TRAP).areAtCalls()) {
+        if (settings.searchUpgrade()) {
+            return new Chosen(FaultPlan.none(), UpgradeSearchCheck.validate(selection));
+        } else if (settings.get(Setting.TRAP).areAtCalls()) {
             return new Chosen(FaultPlan.none(), CallTrapCheck.validate(selection));
         }
         FaultTimingOptions.requireSupport(selection);

@@ -47,7 +47,7 @@ public final class FaultTimingOptions {
                 settings.find(Setting.FIRST_FAULT).orElse(Duration.ZERO),
                 settings.get(Setting.FINAL_RESTART),
                 !settings.isDefault(Setting.TRAP),
-                settings.get(Setting.TRAP).needSearch(),
+                settings.needSearch(),
                 !ExtendLoadOption.isOn(settings.get(Setting.OPTIONS)),
                 mayHit(settings, system, InitialNodeNames.of(nodes)));
     }

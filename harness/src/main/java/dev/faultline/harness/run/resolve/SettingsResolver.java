@@ -45,8 +45,10 @@ public record SettingsResolver(
         boolean eachFaultOnce) {
 
     public SettingsResolver {
-        settings = settings.orElse(statedBy(system)).withFlagsOfTraps();
-        if (settings.get(Setting.TRAP).areAtCalls()) {
+        settings = settings.orElse(statedBy(system))
+                .with(Setting.DEPLOYMENT_SEARCH, UpgradeSearchCheck.replaysJourney(settings, workload) ? true : null)
+                .withFlagsOfTraps();
+        if (settings.sendSingleOperations()) {
             // An operation must outlast the hold of its message.
             settings = settings.orElse(TestSettings.DEFAULTS.with(Setting.OP_TIMEOUT, Duration.ofSeconds(10)));
         }

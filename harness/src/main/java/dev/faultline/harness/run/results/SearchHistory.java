@@ -1,6 +1,5 @@
 package dev.faultline.harness.run.results;
 
-import dev.faultline.harness.fault.trap.TrapSpec.CallSearch;
 import dev.faultline.harness.search.frame.TrialMemory;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.settings.Setting;
@@ -48,7 +47,7 @@ public record SearchHistory(Path results) {
 
     /** Adds the trials of a finished run. A failure to do so is printed, and changes no verdict. */
     public void remember(Test test, RunFolder run, VerdictRecord verdict, boolean stopped, Instant now) {
-        if (!test.settings().get(Setting.TRAP).has(CallSearch.class)) {
+        if (!test.settings().get(Setting.TRAP).planTrials()) {
             return;
         }
         List<String> symptoms = Stream.concat(

@@ -80,7 +80,7 @@ final class ListLengthSampler implements RunParticipant {
                 || rows == 0
                 || rows > ROWS_MAX
                 || loadEnded
-                || run.searchesCalls()
+                || run.sendsSingleOperations()
                 || faultBegan.getAsBoolean()
                 || !run.test.objectives().isEmpty()) {
             return;

@@ -94,8 +94,8 @@ final class LiveHistoryCheck implements Recorder, AutoCloseable {
 
     /** On virtual time the user must ask for it, because such a run is short and a stored one must replay as it was. */
     private static boolean isWanted(Test test, boolean realTime) {
-        if (test.settings().get(Setting.TRAP).areAtCalls()) {
-            return false; // A call-point search stops by itself, once it has traced the violation.
+        if (test.settings().sendSingleOperations()) {
+            return false; // Such a search stops by itself, once it has traced the violation.
         }
         Boolean requested = test.stopOnViolation();
         return requested == null

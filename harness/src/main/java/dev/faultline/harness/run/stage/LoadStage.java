@@ -325,7 +325,7 @@ public final class LoadStage {
     }
 
     private void print(FaultsRecord faults) {
-        FaultSummaryPrinter.print(faults, names, run.searchesCalls() ? run.progress.details() : run.progress);
+        FaultSummaryPrinter.print(faults, names, run.sendsSingleOperations() ? run.progress.details() : run.progress);
         FaultsRecord.Recovery recovery = faults.recovery();
         if (recovery != null && recovery.recoveredAt() != null) {
             long took = (recovery.recoveredAt() - recovery.healedAt()) / 1_000_000;

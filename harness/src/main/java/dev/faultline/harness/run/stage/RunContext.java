@@ -193,4 +193,18 @@ public final class RunContext {
     boolean searchesCalls() {
         return test.settings().get(Setting.TRAP).areAtCalls();
     }
+
+    /** Whether a journey is replayed at each stage of a deployment. */
+    boolean searchesDeployment() {
+        return test.settings().get(Setting.DEPLOYMENT_SEARCH);
+    }
+
+    boolean searchesMigration() {
+        return test.settings().get(Setting.TRAP).interruptMigration();
+    }
+
+    /** Whether the run is one of those three searches. */
+    boolean sendsSingleOperations() {
+        return test.settings().sendSingleOperations();
+    }
 }

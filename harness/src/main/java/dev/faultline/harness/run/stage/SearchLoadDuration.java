@@ -44,7 +44,7 @@ final class SearchLoadDuration extends FixedLoadDuration implements SearchSample
         this.planner = new BriefSamplePlanner(
                 rules,
                 faults,
-                run.searchesCalls() ? Math.min(CALL_SEARCH_RATE_MAX, rate) : rate,
+                run.sendsSingleOperations() ? Math.min(CALL_SEARCH_RATE_MAX, rate) : rate,
                 true,
                 run.canHaveControl(rules));
         this.clock = clock;

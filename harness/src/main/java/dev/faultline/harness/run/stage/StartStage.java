@@ -75,7 +75,7 @@ public record StartStage(RunContext run, List<RunParticipant> participants) {
         List<String> kinds = new ArrayList<>(List.of("kill", "pause", "disk"));
         test.system().actions().forEach(action -> kinds.add(action.name()));
         return test.settings().get(Setting.RAPID)
-                && !run.searchesCalls()
+                && !run.sendsSingleOperations()
                 && (run.replicaLinks == null || !run.replicaLinks.isInstalled())
                 && run.provider.offers(Capability.LOCAL_CONTAINERS)
                 && test.plan().faults().stream().allMatch(entry -> kinds.contains(entry.kind()));

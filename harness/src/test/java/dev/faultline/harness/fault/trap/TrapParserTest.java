@@ -18,6 +18,12 @@ class TrapParserTest {
             reset every-call                                                    | CallSearch
             race before api/db INSERT orders 2                                  | CallChain
             reset after api/db COMMIT then kill after api/db SELECT a = empty   | CallChain
+            every-migration-call                                                | EveryMigrationCall
+            race every-migration-call                                           | EveryMigrationCall
+            kill after app/db COMMIT 3 during upgrade                           | MigrationTrap
+            kill after app/db ALTER notes 2 = empty during upgrade              | MigrationTrap
+            race before app/db COMMIT during upgrade                            | MigrationTrap
+            kill sync log 1 during upgrade                                      | ProvokedTrap
             lose everywhere                                                     | Everywhere
             torn@follower sync wal/*.wal 3 during restart                       | ProvokedTrap
             every-catch-up                                                      | EveryCatchUp
