@@ -2,7 +2,6 @@ package dev.faultline.harness.cluster.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ContainerConfig;
@@ -11,12 +10,12 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.ProviderException;
-import dev.faultline.harness.cluster.container.ContainerLogReader;
 import dev.faultline.harness.support.log.LogLineClassifier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +36,7 @@ final class AuxiliaryContainers {
     private final Function<Neighbour, Optional<FenceHolder>> fences;
     private final String network;
     private final AddressAllocator addresses;
+    private final RetiredContainers retired;
     private final Map<String, CreatedContainer> created = new ConcurrentHashMap<>();
 
     /** By neighbour, the container whose network it shares, if there is one. */
@@ -44,6 +44,9 @@ final class AuxiliaryContainers {
 
     /** Those of the neighbours that have no such host. */
     private final Map<String, FenceHolder> holders = new ConcurrentHashMap<>();
+
+    /** The addresses of the neighbours that have a network of their own. A successor gets the same one. */
+    private final Map<String, String> ownAddresses = new ConcurrentHashMap<>();
 
     /**
      * @param check the container's health check, if it has one
@@ -66,7 +69,8 @@ final class AuxiliaryContainers {
             BiFunction<String, CreateContainerCmd, String> factory,
             Function<Neighbour, Optional<FenceHolder>> fences,
             String network,
-            AddressAllocator addresses) {
+            AddressAllocator addresses,
+            RetiredContainers retired) {
         this.client = client;
         this.images = images;
         this.containerOf = containerOf;
@@ -74,6 +78,7 @@ final class AuxiliaryContainers {
         this.fences = fences;
         this.network = network;
         this.addresses = addresses;
+        this.retired = retired;
     }
 
     /** Makes a neighbour that has not started yet share the network of this host. */
@@ -83,14 +88,41 @@ final class AuxiliaryContainers {
 
     void start(Neighbour neighbour, Cluster cluster) {
         try {
-            CreatedContainer container = make(neighbour, cluster);
-            created.put(neighbour.name(), container);
-            client.startContainerCmd(container.id()).exec();
-            Optional.ofNullable(holders.get(neighbour.name())).ifPresent(holder -> holder.releaseAfter(container.id()));
-            ContainerExec.postStart(client, container.id(), neighbour.name(), neighbour.postStart());
+            created.put(neighbour.name(), make(neighbour, cluster));
         } catch (DockerException e) {
-            throw new ProviderException(neighbour.name() + " does not start: " + DockerErrorText.of(e), e);
+            throw notStarted(neighbour, e);
         }
+        startPresent(neighbour);
+    }
+
+    /** Starts the container that the neighbour has, whether it is new or has ended. */
+    void startPresent(Neighbour neighbour) {
+        String id = id(neighbour.name());
+        Optional<FenceHolder> holder = Optional.ofNullable(holders.get(neighbour.name()));
+        try {
+            holder.ifPresent(FenceHolder::acquire);
+            client.startContainerCmd(id).exec();
+            holder.ifPresent(acquired -> acquired.releaseAfter(id));
+            ContainerExec.postStart(client, id, neighbour.name(), neighbour.postStart());
+        } catch (DockerException e) {
+            throw notStarted(neighbour, e);
+        }
+    }
+
+    private static ProviderException notStarted(Neighbour neighbour, DockerException cause) {
+        return new ProviderException(neighbour.name() + " does not start: " + DockerErrorText.of(cause), cause);
+    }
+
+    /** Creates a container without starting it, in the place of the neighbour's present one if there is one. */
+    void replace(Neighbour neighbour, Cluster cluster) {
+        present(neighbour.name())
+                .ifPresent(id -> retired.retire(containerOf.apply(neighbour.name()), id, ContainerReplacer.Data.KEPT));
+        created.put(neighbour.name(), make(neighbour, cluster));
+    }
+
+    /** The ID of the neighbour's container; empty if it has none. */
+    Optional<String> present(String neighbour) {
+        return Optional.ofNullable(created.get(neighbour)).map(CreatedContainer::id);
     }
 
     private CreatedContainer make(Neighbour neighbour, Cluster cluster) {
@@ -103,19 +135,21 @@ final class AuxiliaryContainers {
         if (hosts.containsKey(neighbour.name())) {
             ReservedPortAndUserCheck.refuseUser(neighbour.name(), shipped, command);
         } else {
-            Optional.ofNullable(holders.computeIfAbsent(
-                            neighbour.name(), name -> fences.apply(neighbour).orElse(null)))
-                    .ifPresent(FenceHolder::acquire);
+            holders.computeIfAbsent(
+                    neighbour.name(), name -> fences.apply(neighbour).orElse(null));
         }
         String host = hostOf(neighbour.name());
         if (host == null) {
             ContainerHostSettings.of(command, config.withNetworkMode(network), neighbour.name(), neighbour.host());
-            command.withIpv4Address(addresses.ofNeighbour(neighbour.host().addressing()));
+            command.withIpv4Address(ownAddresses.computeIfAbsent(
+                    neighbour.name(),
+                    name -> addresses.ofNeighbour(neighbour.host().addressing())));
         } else {
             ContainerHostSettings.shareNetwork(
                     config, client.inspectContainerCmd(host).exec());
             command.withHostConfig(config);
         }
+        retired.passOnVolumes(containerOf.apply(neighbour.name()), command, shipped);
         String id = factory.apply(containerOf.apply(neighbour.name()), command);
         neighbour.fill(client, id);
         return new CreatedContainer(id, check);
@@ -160,7 +194,11 @@ final class AuxiliaryContainers {
         List<String> ended = names().stream()
                 .filter(name -> exit(started(name).id()).isPresent())
                 .toList();
-        List<String> ids = ended.stream().map(name -> started(name).id()).toList();
+        List<String> ids = new ArrayList<>();
+        for (String name : ended) {
+            ids.add(started(name).id());
+            ids.addAll(retired.forget(containerOf.apply(name)));
+        }
         ended.forEach(created::remove);
         return ids;
     }
@@ -170,7 +208,7 @@ final class AuxiliaryContainers {
     }
 
     void copyLog(String name, int lines, OutputStream to) throws IOException {
-        ContainerLogReader.copy(client, started(name).id(), lines, to);
+        retired.copyLog(containerOf.apply(name), started(name).id(), lines, to);
     }
 
     List<String> lastLines(Neighbour neighbour) {
@@ -193,11 +231,6 @@ final class AuxiliaryContainers {
     }
 
     private OptionalInt exit(String id) {
-        InspectContainerResponse.ContainerState state =
-                client.inspectContainerCmd(id).exec().getState();
-        Long code = state.getExitCodeLong();
-        return Boolean.TRUE.equals(state.getRunning()) || code == null
-                ? OptionalInt.empty()
-                : OptionalInt.of(code.intValue());
+        return new EngineContainer(client, id).exitCode();
     }
 }

@@ -60,6 +60,7 @@ final class ClusterContainers {
     private final List<Resource> volumes = new CopyOnWriteArrayList<>();
     private final Set<String> dialled = ConcurrentHashMap.newKeySet();
     private final GuestImages guestImages;
+    private final RetiredContainers retired;
     private final AddressAllocator addresses;
     private final EngineFiles files;
     private final Optional<OutsideAccess> outside;
@@ -98,6 +99,7 @@ final class ClusterContainers {
         String start = Long.toString(owner.start(), Character.MAX_RADIX);
         this.prefix = "faultline-%d-%s-%d".formatted(owner.pid(), start, CLUSTERS.incrementAndGet());
         this.guestImages = new GuestImages(client, prefix);
+        this.retired = new RetiredContainers(client, this);
         this.outside = outside;
         this.hostAccess = new HostAccess(outside.orElse(OutsideAccess.UNFENCED));
         this.podman = outside.isPresent()
@@ -310,7 +312,11 @@ final class ClusterContainers {
     GuestContainers guests(Clock clock) {
         GuestToolInstaller tools =
                 new GuestToolInstaller(client, images.node(), command -> make(prefix + "-tools", command));
-        return new GuestContainers(client, clock, tools, guestImages, this::nameOf, this::makeForUser);
+        return new GuestContainers(client, clock, tools, guestImages, retired, this::nameOf, this::makeForUser);
+    }
+
+    DockerClient client() {
+        return client;
     }
 
     GuestImages guestImages() {
@@ -319,7 +325,14 @@ final class ClusterContainers {
 
     AuxiliaryContainers neighbours() {
         return new AuxiliaryContainers(
-                client, guestImages::of, this::nameOf, this::makeForUser, this::createFenceHolder, prefix, addresses);
+                client,
+                guestImages::of,
+                this::nameOf,
+                this::makeForUser,
+                this::createFenceHolder,
+                prefix,
+                addresses,
+                retired);
     }
 
     Shell.Result exec(String container, Duration timeout, List<String> command) {
@@ -350,8 +363,24 @@ final class ClusterContainers {
         }
     }
 
-    /** Removes these containers of the cluster, and then each of its volumes that no container mounts. */
-    void removeWithVolumes(List<String> ids) {
+    /** Has an anonymous volume removed with the cluster. The engine does not see to that once a container mounts it by its name. */
+    void adoptVolume(String id) {
+        synchronized (volumes) {
+            if (volumes.stream().noneMatch(volume -> volume.id().equals(id))) {
+                volumes.add(new Resource(id, id));
+            }
+        }
+    }
+
+    /** Makes the next request for this volume's name create an empty one. */
+    void abandonVolume(String id) {
+        synchronized (volumes) {
+            wipes++;
+            volumes.replaceAll(volume -> volume.id().equals(id) ? new Resource(id, id) : volume);
+        }
+    }
+
+    void removeContainers(List<String> ids) {
         List<Resource> chosen = containers.stream()
                 .filter(container -> ids.contains(container.id()))
                 .toList();
@@ -360,6 +389,11 @@ final class ClusterContainers {
             throw new ProviderException("could not be removed: " + String.join("; ", failures), null);
         }
         containers.removeAll(chosen);
+    }
+
+    /** Removes these containers of the cluster, and then each of its volumes that no container mounts. */
+    void removeWithVolumes(List<String> ids) {
+        removeContainers(ids);
         synchronized (volumes) {
             wipes++;
             volumes.removeIf(volume -> ResourceRemover.removeUnlessMounted(client, volume));

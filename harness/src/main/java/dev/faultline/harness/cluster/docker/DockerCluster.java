@@ -1,6 +1,5 @@
 package dev.faultline.harness.cluster.docker;
 
-import com.github.dockerjava.api.command.InspectImageResponse;
 import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.HostSettings;
@@ -40,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -72,7 +70,7 @@ final class DockerCluster
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final List<Node> spares = new CopyOnWriteArrayList<>();
     private final List<SshShell> shells = new CopyOnWriteArrayList<>();
-    private final Map<String, String> testedImages = new ConcurrentHashMap<>();
+    private final TestedImages testedImages;
     private final ProxiedNetwork network;
     private final GuestContainers guests;
     private final Resources resources;
@@ -87,6 +85,7 @@ final class DockerCluster
             Clock clock) {
         this.containers = containers;
         this.members = members;
+        this.testedImages = new TestedImages(containers.guestImages());
         this.clock = clock;
         this.kernelClock = new KernelClock(clock);
         this.guests = containers.guests(clock);
@@ -191,12 +190,17 @@ final class DockerCluster
     @Override
     public void start(Node node, Guest guest, Terms terms) {
         guests.start(node, guest, terms, this);
-        noteImage(node.name(), guest.image(), NamedImage.of(guest, guest.image()));
+        testedImages.note(node.name(), guest.image(), NamedImage.of(guest, guest.image()));
     }
 
     @Override
     public Shell.Result runBeforeStart(Node node, Guest guest, Terms terms, Duration timeout, List<String> command) {
         return guests.runBeforeStart(node, guest, terms, this, timeout, command);
+    }
+
+    @Override
+    public ContainerReplacer replacer() {
+        return new ContainerReplacer(containers.client(), this, guests, neighbours, testedImages);
     }
 
     @Override
@@ -295,7 +299,7 @@ final class DockerCluster
     @Override
     public void start(Neighbour neighbour) {
         neighbours.start(neighbour, this);
-        noteImage(neighbour.name(), neighbour.image(), NamedImage.of(neighbour, neighbour.image()));
+        testedImages.note(neighbour.name(), neighbour.image(), NamedImage.of(neighbour, neighbour.image()));
     }
 
     @Override
@@ -431,15 +435,8 @@ final class DockerCluster
     @Override
     public Map<String, String> environment() {
         Map<String, String> environment = new TreeMap<>(containers.environment());
-        environment.putAll(testedImages);
+        environment.putAll(testedImages.facts());
         return environment;
-    }
-
-    private void noteImage(String container, String image, String name) {
-        InspectImageResponse inspected = containers.guestImages().of(image);
-        String id = String.valueOf(inspected.getId());
-        testedImages.put("content." + container, GuestImages.content(inspected));
-        testedImages.put("container." + container, id.equals(name) ? id : id + " (" + name + ")");
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +36,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Manages the application containers (guests) of a cluster. Each joins the network of its node's container. */
 final class GuestContainers {
@@ -47,6 +47,7 @@ final class GuestContainers {
     private final Clock clock;
     private final GuestToolInstaller tools;
     private final GuestImages images;
+    private final RetiredContainers retired;
 
     /** The name of a node's container. */
     private final UnaryOperator<String> containerOf;
@@ -61,7 +62,6 @@ final class GuestContainers {
      * An application container.
      *
      * @param helper the container of its {@link ProcessAccessSidecar}
-     * @param data its data directory, if one is declared
      * @param disk its fault-injecting disk, if it has one
      * @param filled whether the image's initial data has been copied to that disk
      * @param started whether it has been started before
@@ -73,7 +73,7 @@ final class GuestContainers {
     private record CreatedContainer(
             String id,
             String helper,
-            Optional<String> data,
+            Guests.Terms terms,
             Optional<GuestDiskMounter> disk,
             AtomicBoolean filled,
             AtomicBoolean started,
@@ -87,12 +87,14 @@ final class GuestContainers {
             Clock clock,
             GuestToolInstaller tools,
             GuestImages images,
+            RetiredContainers retired,
             UnaryOperator<String> containerOf,
             BiFunction<String, CreateContainerCmd, String> factory) {
         this.client = client;
         this.clock = clock;
         this.tools = tools;
         this.images = images;
+        this.retired = retired;
         this.containerOf = containerOf;
         this.factory = factory;
     }
@@ -109,6 +111,9 @@ final class GuestContainers {
             // Docker notices an exit slightly later than the node, and does not start the container until then.
             Await.until(clock, EXIT_TIMEOUT, POLL, () -> !isRunning(container.id()) && !isRunning(container.helper()));
             synchronized (container) {
+                if (!on(node.name()).equals(Optional.of(container.id()))) {
+                    throw new ProviderException("the container on " + node + " was replaced during its start", null);
+                }
                 client.startContainerCmd(container.id()).exec();
                 container.checkedAt().set(clock.nanos());
                 Optional.ofNullable(followed.get(node.name())).ifPresent(log -> log.restarted(container.id()));
@@ -143,6 +148,29 @@ final class GuestContainers {
         }
     }
 
+    /** Creates the successor of a container that does not run. */
+    void replace(Node node, Guest guest, ContainerReplacer.Data data, Cluster cluster) {
+        CreatedContainer old = created.get(node.name());
+        if (old == null) {
+            throw new ProviderException(node + " has no container to replace", null);
+        }
+        synchronized (old) {
+            retired.retire(placeOf(node.name()), old.id(), data);
+            retired.discard(old.helper());
+            boolean keepsData = data == ContainerReplacer.Data.KEPT;
+            if (!keepsData && old.disk().isPresent()) {
+                GuestDiskMounter.empty(node);
+            }
+            CreatedContainer next = make(node, guest, old.terms(), cluster);
+            next.filled().set(keepsData && old.filled().get());
+            created.put(node.name(), next);
+        }
+    }
+
+    private String placeOf(String node) {
+        return containerOf.apply(node) + "-guest";
+    }
+
     void awaitStart(Node node) {
         CreatedContainer container = created.get(node.name());
         if (container != null) {
@@ -167,9 +195,11 @@ final class GuestContainers {
 
     /** Returns the containers of all guests. The next start on each node makes a new one. */
     List<String> forgetAll() {
-        List<String> ids = created.values().stream()
-                .flatMap(each -> Stream.of(each.helper(), each.id()))
-                .toList();
+        List<String> ids = new ArrayList<>();
+        created.forEach((node, container) -> {
+            ids.addAll(List.of(container.helper(), container.id()));
+            ids.addAll(retired.forget(placeOf(node)));
+        });
         created.clear();
         return ids;
     }
@@ -177,10 +207,7 @@ final class GuestContainers {
     /** A container that another thread has created, but not yet started, has not ended. */
     OptionalInt exitCode(Node node) {
         return on(node.name())
-                .map(id -> client.inspectContainerCmd(id).exec().getState())
-                .filter(state -> !Boolean.TRUE.equals(state.getRunning()) && !"created".equals(state.getStatus()))
-                .map(state -> OptionalInt.of(
-                        Objects.requireNonNull(state.getExitCodeLong()).intValue()))
+                .map(id -> new EngineContainer(client, id).exitCode())
                 .orElseGet(OptionalInt::empty);
     }
 
@@ -262,7 +289,7 @@ final class GuestContainers {
     void copyLog(Node node, int lines, OutputStream to) throws IOException {
         Optional<String> container = on(node.name());
         if (container.isPresent()) {
-            ContainerLogReader.copy(client, container.get(), lines, to);
+            retired.copyLog(placeOf(node.name()), container.get(), lines, to);
         }
     }
 
@@ -270,6 +297,7 @@ final class GuestContainers {
         return Optional.ofNullable(created.get(node.name()))
                 .filter(container -> container.disk().isEmpty())
                 .flatMap(container -> container
+                        .terms()
                         .data()
                         .map(data -> client.copyArchiveFromContainerCmd(container.id(), data + "/.")
                                 .exec()));
@@ -340,7 +368,8 @@ final class GuestContainers {
                 client.inspectContainerCmd(containerOf.apply(node.name())).exec();
         ContainerHostSettings.shareNetwork(config, ofNode);
         command.withHostConfig(config);
-        String id = factory.apply(containerOf.apply(node.name()) + "-guest", command);
+        retired.passOnVolumes(placeOf(node.name()), command, shipped);
+        String id = factory.apply(placeOf(node.name()), command);
         guest.fill(client, id);
         String helper = factory.apply(
                 containerOf.apply(node.name()) + "-helper",
@@ -358,7 +387,7 @@ final class GuestContainers {
         return new CreatedContainer(
                 id,
                 helper,
-                terms.data(),
+                terms,
                 disk,
                 new AtomicBoolean(),
                 new AtomicBoolean(),

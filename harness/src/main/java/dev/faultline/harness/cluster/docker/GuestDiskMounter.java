@@ -99,6 +99,13 @@ record GuestDiskMounter(String folder) {
         node.shell().exec(Shell.PATIENCE, List.of("faultline-disk", "sync")).orThrow();
     }
 
+    /** Deletes all files on the node's disk. */
+    static void empty(Node node) {
+        node.shell()
+                .exec(Shell.PATIENCE, List.of("find", Guests.DISK, "-mindepth", "1", "-delete"))
+                .orThrow();
+    }
+
     /** Mounts the disk and lets the program start. */
     void open(Node node, String gate) {
         graft(node, "put", gate);

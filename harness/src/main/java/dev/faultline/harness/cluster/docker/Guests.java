@@ -113,6 +113,11 @@ public interface Guests {
         throw new UnsupportedOperationException("this cluster cannot remove its containers");
     }
 
+    /** Replaces, stops and inspects single containers. */
+    default ContainerReplacer replacer() {
+        throw new UnsupportedOperationException("this cluster cannot replace a container");
+    }
+
     /** The guest's main process; empty if the guest is not running. */
     Optional<Running> running(Node node);
 

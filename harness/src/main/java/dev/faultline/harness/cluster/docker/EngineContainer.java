@@ -1,0 +1,132 @@
+package dev.faultline.harness.cluster.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotModifiedException;
+import com.github.dockerjava.api.model.ContainerConfig;
+import dev.faultline.harness.cluster.ProviderException;
+import dev.faultline.harness.cluster.container.ContainerLogReader;
+import dev.faultline.harness.support.TimeoutScaling;
+import dev.faultline.harness.time.Await;
+import dev.faultline.harness.time.Clock;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One container of the user's, as the engine reports it at the time of each call. */
+public final class EngineContainer {
+    private static final Duration EXIT_TIMEOUT = TimeoutScaling.seconds(30);
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    private final DockerClient client;
+    private final String id;
+
+    EngineContainer(DockerClient client, String id) {
+        this.client = client;
+        this.id = id;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public String imageId() {
+        return inspect().getImageId();
+    }
+
+    /** Its variables as {@code NAME=value}, with those of its image. */
+    public List<String> variables() {
+        return words(inspect().getConfig().getEnv());
+    }
+
+    /** Its program, arguments, variables, user, directory and mount points, one line each. They may contain secrets. */
+    public List<String> settings() {
+        InspectContainerResponse container = inspect();
+        ContainerConfig config = container.getConfig();
+        Stream<String> mounts =
+                Objects.requireNonNullElse(container.getMounts(), List.<InspectContainerResponse.Mount>of()).stream()
+                        .map(mount -> "mount " + mount.getDestination() + " " + mount.getRW());
+        return Stream.of(
+                        Stream.of(
+                                "entrypoint " + words(config.getEntrypoint()),
+                                "command " + words(config.getCmd()),
+                                "user " + config.getUser(),
+                                "directory " + config.getWorkingDir()),
+                        words(config.getEnv()).stream().sorted(),
+                        mounts.sorted())
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
+    private static List<String> words(String @Nullable [] words) {
+        return words == null ? List.of() : List.of(words);
+    }
+
+    public boolean isRunning() {
+        return Boolean.TRUE.equals(inspect().getState().getRunning());
+    }
+
+    /** Empty while it runs, and before its first start. */
+    public OptionalInt exitCode() {
+        InspectContainerResponse.ContainerState state = inspect().getState();
+        Long code = state.getExitCodeLong();
+        return Boolean.TRUE.equals(state.getRunning()) || "created".equals(state.getStatus()) || code == null
+                ? OptionalInt.empty()
+                : OptionalInt.of(code.intValue());
+    }
+
+    /** Sends its stop signal, kills it after its grace period, and returns once it has exited. */
+    public void stop() {
+        end(() -> client.stopContainerCmd(id).exec());
+    }
+
+    /** Returns once it has exited. */
+    public void kill() {
+        end(() -> client.killContainerCmd(id).exec());
+    }
+
+    private void end(Runnable request) {
+        String failure = "it still runs";
+        try {
+            if (isRunning()) {
+                request.run();
+            }
+        } catch (NotModifiedException ended) {
+            return;
+        } catch (DockerException e) {
+            failure = DockerErrorText.of(e); // The engine also refuses if the container has just exited.
+        }
+        if (!Await.until(Clock.system(), EXIT_TIMEOUT, POLL, () -> !isRunning())) {
+            throw new ProviderException(inspect().getName().substring(1) + " cannot be stopped: " + failure, null);
+        }
+    }
+
+    /** The last lines that it has printed since the second of its latest start. */
+    public List<String> linesSinceStart(int lines) {
+        InspectContainerResponse.ContainerState state = inspect().getState();
+        if ("created".equals(state.getStatus())) {
+            return List.of();
+        }
+        long start = OffsetDateTime.parse(Objects.requireNonNull(state.getStartedAt()))
+                .toEpochSecond();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        try {
+            ContainerLogReader.copy(client.logContainerCmd(id).withSince((int) start), lines, output);
+        } catch (DockerException | IOException e) {
+            return List.of("its log cannot be read: " + e.getMessage());
+        }
+        return output.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    private InspectContainerResponse inspect() {
+        return client.inspectContainerCmd(id).exec();
+    }
+}
