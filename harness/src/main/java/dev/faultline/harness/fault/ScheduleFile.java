@@ -3,6 +3,7 @@ package dev.faultline.harness.fault;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.search.record.CallsSeen;
 import dev.faultline.harness.search.record.CatchUpsSeen;
+import dev.faultline.harness.search.record.DeploymentSeen;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.store.Formats;
 import dev.faultline.harness.store.Json;
@@ -152,6 +153,10 @@ public final class ScheduleFile {
         if (search.filter(stored -> stored.is(CatchUpsSeen.class)).isPresent()) {
             throw new IllegalArgumentException(
                     file + ": a schedule cannot hold a catch-up; use --trap, or that run's replay.sh");
+        }
+        if (search.filter(stored -> stored.is(DeploymentSeen.class)).isPresent()) {
+            throw new IllegalArgumentException(
+                    file + ": a schedule cannot repeat a search of a deployment; use that run's replay.sh");
         }
         Fields top = new Fields(file, "", Located.read(file), nodes, system.topology(nodes));
         long version = top.has("version") ? top.whole("version") : 1;

@@ -29,8 +29,9 @@ final class CallPointRules {
 
     private CallPointRules() {}
 
+    /** Whether the run sends single operations instead of a load, as a search of calls or of a deployment does. */
     static boolean isSearch(StoredRun run) {
-        return trapsOf(run).areAtCalls();
+        return run.deployment().isPresent() || trapsOf(run).areAtCalls();
     }
 
     static Traps trapsOf(StoredRun run) {

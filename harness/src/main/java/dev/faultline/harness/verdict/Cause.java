@@ -26,6 +26,10 @@ public enum Cause {
             "Handle the error that the log shows. If the process is meant to exit then, give its service a restart policy."),
     UNUSABLE_AFTER_TRAP(
             "Look for a lock, a connection or a row that the failed request has left behind. If that expires later, raise --recovery-time."),
+    DEPLOYMENT_FAILED(
+            "Read the wrong fields and the log lines in the report. Split a change that breaks the other version into several releases."),
+    MIGRATION_FAILED(
+            "Read the statement and the log lines in the report. Commit each migration together with its record, or make it safe to repeat."),
     BAD_CRASH_IMAGE("Start the server on the kept image. Check that it claims to survive such a power failure."),
     FATAL_LOG("Read the node's log around this line."),
     CORRUPT_VALUE("Look in the node's log for damaged data. If you wrote the client, check how it decodes values."),
@@ -129,6 +133,14 @@ public enum Cause {
     CALLS_UNTRIED(
             TEST,
             "If the search reached its time limit, raise --time-limit. If a sample was too short, raise --trial-time, or run it again with the same results directory. Otherwise read the report's call points, and the logs after the last trap. If the system recovers slowly, raise --recovery-time."),
+    NO_MIGRATION(
+            SETUP,
+            "Check that the two versions differ in their schema, and that the new one migrates in a job or before it is ready."
+                    + " A release without a migration does not need this test."),
+    DEPLOYMENT_UNDECIDED(
+            TEST,
+            "Read the first tab of the report, and the logs of the last stage. If the search reached its time limit, raise --time-limit."
+                    + " If a version starts slowly, raise --recovery-time."),
     IMAGES_UNDECIDED(
             SETUP,
             "The server must keep all its state in its data directory. If it starts slowly, raise --recovery-time and --crash-images."),

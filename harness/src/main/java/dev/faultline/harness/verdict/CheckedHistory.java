@@ -37,6 +37,11 @@ record CheckedHistory(
 
     /** Runs the checker on the run's window. */
     static CheckedHistory of(StoredRun run) {
+        if (run.deployment().isPresent()) {
+            // The search has restored volumes between the operations, which no checker of a history allows for.
+            return new CheckedHistory(
+                    run.deployment().get().findings().get(0), Optional.empty(), false, Optional.empty());
+        }
         History history = run.window().history();
         Checker checker = run.workload().checker(run.options());
         Optional<LateVisibleWrites> late = LateVisibleWrites.of(run.workload(), run.options(), history);

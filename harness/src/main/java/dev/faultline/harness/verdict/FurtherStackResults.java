@@ -28,6 +28,9 @@ final class FurtherStackResults {
 
     /** The results of a claim on all stacks of the run. */
     static ClaimResults onAllStacks(Claim claim, StoredRun run) {
+        if (run.deployment().isPresent()) {
+            return ClaimResults.of(claim, run.deployment().get().rulesOf(claim), run);
+        }
         List<RuleResult> results =
                 new ArrayList<>(ClaimResults.of(claim, claim.rules(), run).results());
         run.furtherStacks()

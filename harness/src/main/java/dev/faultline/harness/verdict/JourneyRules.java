@@ -78,6 +78,18 @@ final class JourneyRules {
         return new RuleResult.Remark(Role.SETTING.clause(topic + ", its test", "this test repeats it: " + test), false);
     }
 
+    /** Offers the mutes with which a run with these symptoms passes. */
+    static List<RuleResult> known(List<String> symptoms, LaunchRecord launch) {
+        return RegressionTestPrinter.printKnown(symptoms, launch).stream()
+                .<RuleResult>map(known -> new RuleResult.Remark(
+                        Role.SETTING.clause(
+                                VerdictDetailLines.KNOWN,
+                                "add this key to the test, and it accepts today's findings but fails on new ones: "
+                                        + known),
+                        false))
+                .toList();
+    }
+
     static boolean failsWithoutFaults(StoredRun run) {
         return run.workload() instanceof ReplaysJourney
                 && run.faults().crashes().isEmpty()

@@ -9,7 +9,6 @@ import dev.faultline.harness.search.record.CallsSeen;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.search.record.Trial;
 import dev.faultline.harness.search.record.Trial.Outcome;
-import dev.faultline.harness.store.Clause.Role;
 import dev.faultline.harness.store.launch.LaunchRecord;
 import dev.faultline.harness.store.launch.RegressionTestPrinter;
 import dev.faultline.harness.store.view.Symptoms;
@@ -83,14 +82,7 @@ record RaceRules(RaceResults races, LaunchRecord launch) {
                         races.alarms().stream().map(alarm -> Symptoms.of(JourneyChecker.NAME, alarm.symptom())),
                         others.stream())
                 .toList();
-        return RegressionTestPrinter.printKnown(symptoms, launch).stream()
-                .<RuleResult>map(known -> new RuleResult.Remark(
-                        Role.SETTING.clause(
-                                VerdictDetailLines.KNOWN,
-                                "add this key to the test, and it accepts today's findings but fails on new ones: "
-                                        + known),
-                        false))
-                .toList();
+        return JourneyRules.known(symptoms, launch);
     }
 
     /** What a search of pairs has left out. An INVALID verdict says it too, because the test passes once its findings are muted. */

@@ -18,6 +18,7 @@ import dev.faultline.harness.metrics.history.ReplyCategory;
 import dev.faultline.harness.metrics.measure.BasicOutageMetrics;
 import dev.faultline.harness.metrics.measure.OfferedLoad;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.search.record.DeploymentSeen;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.service.record.EvidenceTableRecord;
 import dev.faultline.harness.service.record.RecoveryRecord;
@@ -79,6 +80,7 @@ public final class StoredRun {
     private final Optional<OriginalVerdict> original;
     private final boolean inMemory;
     private final Optional<RecoveryRecord> recovery;
+    private final Optional<DeploymentRules> deployment;
     private final Map<String, StoredRun> furtherStacks = new TreeMap<>();
     private StoredRun search = this;
     private @Nullable StoredRun whole;
@@ -133,6 +135,8 @@ public final class StoredRun {
         inventory = RunInventory.read(folder);
         checks = NamedCheckResults.of(CheckResultRecord.read(folder));
         test = load.extend(testRecord);
+        deployment = SearchRecord.read(folder, DeploymentSeen.class)
+                .map(found -> DeploymentRules.of(found, testRecord.settings()));
         faults = Files.exists(folder.faults())
                 ? RestartCounts.read(folder).addCrashesTo(Json.read(folder.faults(), FaultsRecord.class), test.system())
                 : FaultsRecord.none();
@@ -144,7 +148,9 @@ public final class StoredRun {
                 : reading(() -> cutWindow(windowBytes, sample)).orElse(OperationsBeforeWindow.NOTHING);
         History history = held != null ? held : readHistory(folder.shown());
         window = new HistoryWindow(history, service(history), earlier);
-        if (terms == null) {
+        if (deployment.isPresent()) {
+            recovery = Optional.empty();
+        } else if (terms == null) {
             recovery = HistorySamples.decide(this, replies, requests(history).operations());
         } else {
             sample.accept(history);
@@ -172,6 +178,11 @@ public final class StoredRun {
     /** The run that has the record of the whole search: this one, unless it is a further stack. */
     StoredRun search() {
         return search;
+    }
+
+    /** Empty unless the run was a search of a deployment. */
+    Optional<DeploymentRules> deployment() {
+        return deployment;
     }
 
     /** What the replays on all stacks show; empty unless the workload is a journey that has begun. */
@@ -228,7 +239,7 @@ public final class StoredRun {
      */
     private Optional<OperationsBeforeWindow> cutWindow(long windowBytes, Consumer<History> leftOut) throws IOException {
         ProgressRule rule = progress();
-        Optional<OperationsBeforeWindow> cut = !hasDrillOrObjective()
+        Optional<OperationsBeforeWindow> cut = !hasDrillOrObjective() && deployment.isEmpty()
                 ? new LongHistoryWindow(workload.checker(options), workload.answers(), faults, part -> {
                             leftOut.accept(part);
                             return rule.served(service(part));

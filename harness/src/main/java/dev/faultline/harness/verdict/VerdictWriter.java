@@ -64,17 +64,21 @@ public final class VerdictWriter {
         List<Reason> causes = fence.before(NeverServedRule.withoutConsequences(
                 run, results.causes(unlessFailing(() -> CpuStarvation.notice(run), Optional.empty()))));
         VerdictRecord explained = explain(run, results.judgement(), causes, names.withLeaders(run.faults()), millis);
-        List<RuleResult.Remark> hints =
-                new ArrayList<>(unlessFailing(() -> ClientDeclarationHints.of(run, explained), List.of()));
+        // The errors of a search of a deployment may come from a stage that nothing was claimed of.
+        boolean readsErrors = run.deployment().isEmpty();
+        List<RuleResult.Remark> hints = new ArrayList<>();
+        if (readsErrors) {
+            hints.addAll(unlessFailing(() -> ClientDeclarationHints.of(run, explained), List.of()));
+        }
         hints.addAll(unlessFailing(() -> UnsupportedSyncCaveat.of(run, outcome), List.of()));
         hints.addAll(fence.beside(causes));
-        if (outcome instanceof Valid) {
+        if (readsErrors && outcome instanceof Valid) {
             hints.addAll(unlessFailing(() -> ErrorReplyRemarks.of(run), List.of()));
         }
         boolean didNotServe = !run.faults().faults().isEmpty()
                 && causes.stream().limit(1).anyMatch(cause -> cause.group() == CauseGroup.SYSTEM);
         boolean isLasting = didNotServe && causes.get(0).code().equals(Cause.OUTAGE_AFTER_FAULTS.code());
-        Optional<String> logError = outcome instanceof Invalid || didNotServe
+        Optional<String> logError = readsErrors && (outcome instanceof Invalid || didNotServe)
                 ? unlessFailing(
                         () -> PostFaultErrorFinder.commonest(
                                 run.folder(), test, run.faults(), isLasting, Excerpts::line),
@@ -126,6 +130,9 @@ public final class VerdictWriter {
                 : faults;
         VerdictRecordFactory records =
                 new VerdictRecordFactory(judgement, history, run.window().earlier(), cited, crashes, claim, millis);
+        if (judgement.verdict() instanceof Valid && run.deployment().isPresent()) {
+            return records.valid(run.deployment().get().held());
+        }
         VerdictRecord plain =
                 records.plain(CauseOrder.clauses(causes), unlessFailing(() -> objectives(run), List.of()));
         return judgement.verdict() instanceof Invalid invalid

@@ -125,6 +125,12 @@ final class TroubleshootingPage {
                 "A node [exited after a trap](../faults/call-points.md#crashes) at a call, and did so again on a fresh stack.";
             case UNUSABLE_AFTER_TRAP ->
                 "After a trap at a call, [new operations kept failing](../faults/call-points.md#crashes), also on a fresh stack.";
+            case DEPLOYMENT_FAILED -> "A [claim of a deployment](verdicts.md#searches-of-a-deployment) failed.";
+            case MIGRATION_FAILED ->
+                "After a kill or a second replica during its migration, the new version did not start, or its data was wrong.";
+            case NO_MIGRATION -> "The upgrade made no durable call.";
+            case DEPLOYMENT_UNDECIDED ->
+                "A control failed, a failure did not recur, a call did not come, or the search of a deployment ended early.";
             case CHECK_UNANSWERED -> "A check gave no answer after the recovery.";
             case CHECK_NEVER_HELD -> "A `sometimes` check was never true.";
             case FATAL_LOG -> "A node logged a [fatal message](verdicts.md#fatal-log-messages), such as a panic.";

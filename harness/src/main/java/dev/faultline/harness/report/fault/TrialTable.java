@@ -8,6 +8,7 @@ import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.search.record.CallsSeen;
 import dev.faultline.harness.search.record.CatchUpsSeen;
 import dev.faultline.harness.search.record.CrashPointsSeen;
+import dev.faultline.harness.search.record.DeploymentSeen;
 import dev.faultline.harness.search.record.Observed;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.search.record.Trial;
@@ -28,18 +29,20 @@ public record TrialTable(ReportInput run) {
     private static final int ROWS_MAX = 1_000;
     private static final int CHARS_MAX = 300;
 
-    /** Draws the table, and then what only this kind of search has seen. Draws nothing for a run that was no search. */
+    /** Draws the table, and then what only this kind of search has seen. Draws nothing for a run that was no search, or one of a deployment. */
     public void draw(Html html) {
-        SearchRecord.read(new RunFolder(Path.of(run.path()))).ifPresent(search -> {
-            html.open("section", "id", "trials", "class", "doc");
-            drawTable(html, search, run.names()::in);
-            if (search.seen() instanceof CallsSeen calls) {
-                CallPointBlock.drawSeen(html, calls);
-            } else if (search.seen() instanceof CatchUpsSeen catchUps) {
-                CatchUpBlock.drawSeen(html, catchUps, search.trials());
-            }
-            html.close();
-        });
+        SearchRecord.read(new RunFolder(Path.of(run.path())))
+                .filter(search -> !search.is(DeploymentSeen.class))
+                .ifPresent(search -> {
+                    html.open("section", "id", "trials", "class", "doc");
+                    drawTable(html, search, run.names()::in);
+                    if (search.seen() instanceof CallsSeen calls) {
+                        CallPointBlock.drawSeen(html, calls);
+                    } else if (search.seen() instanceof CatchUpsSeen catchUps) {
+                        CatchUpBlock.drawSeen(html, catchUps, search.trials());
+                    }
+                    html.close();
+                });
     }
 
     /** @param names replaces the names of nodes */

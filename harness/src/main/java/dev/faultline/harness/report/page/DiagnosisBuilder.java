@@ -11,7 +11,7 @@ import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.CitedRequest;
 import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.violation.ViolationView;
-import dev.faultline.harness.search.record.CallsSeen;
+import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord.Reason;
@@ -177,7 +177,7 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
                 .mapToLong(Window::injectStart)
                 .min()
                 .orElse(0);
-        if (CallsSeen.isIn(new RunFolder(Path.of(run.path())))) {
+        if (SearchRecord.hasUntimedFaults(new RunFolder(Path.of(run.path())))) {
             return Stream.empty();
         }
         Stream<Map.Entry<Long, Item>> faults = run.faults().faults().stream()

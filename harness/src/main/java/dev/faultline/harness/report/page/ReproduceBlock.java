@@ -3,7 +3,7 @@ package dev.faultline.harness.report.page;
 import dev.faultline.harness.report.parts.Command;
 import dev.faultline.harness.report.parts.Html;
 import dev.faultline.harness.report.stored.ReportInput;
-import dev.faultline.harness.search.record.CallsSeen;
+import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.launch.CommandPrinter;
 import dev.faultline.harness.store.launch.LaunchRecord;
@@ -49,7 +49,7 @@ record ReproduceBlock(ReportInput run) {
         LaunchRecord launch = run.launch();
         runAgain(html, launch);
         // A schedule has times, and cannot aim at a call.
-        boolean scheduled = !CallsSeen.isIn(new RunFolder(Path.of(run.path())));
+        boolean scheduled = !SearchRecord.hasUntimedFaults(new RunFolder(Path.of(run.path())));
         if (!simulated && scheduled) {
             // The seed does not decide the leader, so a fault that targets the leader may hit another node.
             Command.withSchedule(withFlagsOfTraps(withTimeForEveryFault(launch)), run.path() + "/schedule.json")

@@ -9,7 +9,7 @@ import dev.faultline.checkers.picture.ViolationContext;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.ViolatingCalls;
-import dev.faultline.harness.search.record.CallsSeen;
+import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.store.CheckResultRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord.Cited;
@@ -37,7 +37,7 @@ final class AffectedOperations {
     private AffectedOperations() {}
 
     static FaultTrace trace(ReportInput run, ViolationContext scene) {
-        if (CallsSeen.isIn(new RunFolder(Path.of(run.path())))) {
+        if (SearchRecord.hasUntimedFaults(new RunFolder(Path.of(run.path())))) {
             return FaultTrace.NONE; // Such a search blames a fault only after it has repeated it.
         }
         List<Violation> violations = run.verdict().violations();

@@ -15,7 +15,6 @@ import dev.faultline.harness.report.parts.Html;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.ViolatingCalls;
-import dev.faultline.harness.search.record.CallsSeen;
 import dev.faultline.harness.search.record.ImagesSeen;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.search.record.StackFailure;
@@ -104,7 +103,7 @@ public final class ViolationView {
                 && run.proved() > 0
                 && run.launch().calls("run")
                 && !verdict.violations().isEmpty()
-                && !CallsSeen.isIn(new RunFolder(Path.of(run.path())))
+                && !SearchRecord.hasUntimedFaults(new RunFolder(Path.of(run.path())))
                 && run.optionalFile(ShrinkOrigin::file, ShrinkOrigin.class).isEmpty()) {
             clues.add(new Line(
                     Diagnosis.NEXT,

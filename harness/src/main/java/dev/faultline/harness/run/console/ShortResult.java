@@ -1,6 +1,7 @@
 package dev.faultline.harness.run.console;
 
 import dev.faultline.checkers.journey.JourneyChecker;
+import dev.faultline.harness.search.record.DeploymentWording;
 import dev.faultline.harness.search.record.StackFailure;
 import dev.faultline.harness.store.Clause;
 import dev.faultline.harness.store.Clause.Role;
@@ -107,10 +108,7 @@ final class ShortResult {
 
     private void invalid(VerdictRecord verdict, Diagnosis diagnosis) {
         addWhole(Priority.VERDICT, "INVALID  " + wholeHeadline(verdict, diagnosis));
-        if (verdict.clauses(Role.SETTING::equals).stream().anyMatch(ShortResult::isFinding)
-                && verdict.findings().stream()
-                        .filter(found -> found.kind() == VerdictKind.INVALID)
-                        .allMatch(found -> WITH_OWN_LINES.contains(found.checker()))) {
+        if (hasLinesForEachViolation(verdict)) {
             return;
         }
         // Without a counterexample, the details hold what a check or a log said.
@@ -136,6 +134,19 @@ final class ShortResult {
                             .map(Symptoms::quoted)
                             .collect(Collectors.joining(", ", "symptoms: ", ""))));
         }
+    }
+
+    private static boolean hasLinesForEachViolation(VerdictRecord verdict) {
+        List<String> checkers = verdict.findings().stream()
+                .filter(found -> found.kind() == VerdictKind.INVALID)
+                .map(VerdictRecord.Found::checker)
+                .toList();
+        boolean hasTest = verdict.clauses(Role.SETTING::equals).stream().anyMatch(ShortResult::isFinding);
+        boolean ofDeployment =
+                verdict.clauses().stream().map(Clause::topic).anyMatch(VerdictDetailLines.GAPS_OF_DEPLOYMENT::equals);
+        return ofDeployment
+                ? checkers.stream().allMatch(DeploymentWording::isChecker)
+                : hasTest && WITH_OWN_LINES.containsAll(checkers);
     }
 
     /** The report's heading has room only for the beginning of a checker's long sentence. */

@@ -198,6 +198,13 @@ public record SearchRecord(
         return read(folder).filter(search -> search.is(kind));
     }
 
+    /** Whether the run has stored a search of calls or of a deployment. No schedule can repeat its faults, and their times blame none. */
+    public static boolean hasUntimedFaults(RunFolder folder) {
+        return read(folder)
+                .filter(search -> search.is(CallsSeen.class) || search.is(DeploymentSeen.class))
+                .isPresent();
+    }
+
     public void write(RunFolder folder) {
         Json.write(file(folder), this);
     }

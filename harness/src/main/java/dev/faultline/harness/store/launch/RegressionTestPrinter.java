@@ -64,6 +64,16 @@ public final class RegressionTestPrinter {
         return entry(name(trap) + "-in-step-" + step, keysOfStep(trap, step, launch));
     }
 
+    /** The same for a trap in a migration. */
+    public static String printForUpgrade(String trap, String workload, LaunchRecord launch) {
+        if (launch.launcher() != Launcher.SHELL) {
+            return print(trap, workload, launch);
+        }
+        ObjectNode keys = keys(trap, workload, launch);
+        keys.remove(KNOWN); // The search may mute this very symptom, and then the test would not fail.
+        return entry(name(trap) + "-in-migration", keys);
+    }
+
     /** The same for the example of a finding. A race that has finished its journey is repeated in that way. */
     public static String printForRace(RaceFinding finding, LaunchRecord launch) {
         return finding.example().race().pair().start() == RacePair.Start.IN_PLACE

@@ -45,6 +45,8 @@ public final class VerdictRecordFactory {
     /** The detail that marks a run in which progress during faults was not required. */
     public static final String SAFETY_ONLY = "safety only";
 
+    private static final String HELD = "what held";
+
     /** Limits the stored operations. The verdict's sentence still gives the total. */
     private static final int CITED_MAX = 1000;
 
@@ -102,6 +104,11 @@ public final class VerdictRecordFactory {
             remarks().forEach(clauses::add);
         }
         return record(verdict.word(), clauses, List.of());
+    }
+
+    /** Builds the record of a valid run that says itself what held, because counts of operations and faults would not. */
+    public VerdictRecord valid(String held) {
+        return record(VerdictKind.VALID.word(), List.of(Role.REASON.clause(HELD, held)), List.of());
     }
 
     /** Whether a clause is that of a finding which describes the replicas' difference: their own, or that of objectives which it decides. */
@@ -275,7 +282,7 @@ public final class VerdictRecordFactory {
                 history.operations().size() + earlier.count(),
                 claim,
                 through);
-        List<Clause> clauses = new ArrayList<>(List.of(Role.REASON.clause("what held", held)));
+        List<Clause> clauses = new ArrayList<>(List.of(Role.REASON.clause(HELD, held)));
         objectivesMet().ifPresent(met -> clauses.add(Role.REASON.clause(Objectives.NAME, met)));
         if (isSafetyOnly()) {
             clauses.add(Role.REASON.clause(SAFETY_ONLY, "progress during faults was not checked (--safety-only)"));

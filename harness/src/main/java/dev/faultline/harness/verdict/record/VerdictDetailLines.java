@@ -30,6 +30,9 @@ public final class VerdictDetailLines {
     /** The topic of the clause that says below an INVALID verdict what a search of pairs has not checked. */
     public static final String GAPS_OF_RACES = RACES + " and their gaps";
 
+    /** The same for a search of a deployment. */
+    public static final String GAPS_OF_DEPLOYMENT = FINDING + "s of a deployment and their gaps";
+
     /** The topic of the clause that offers the mutes for a search's findings. */
     public static final String KNOWN = RACES + " and their mutes";
 

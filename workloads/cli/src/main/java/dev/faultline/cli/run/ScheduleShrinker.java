@@ -10,6 +10,8 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.run.console.Console;
 import dev.faultline.harness.search.record.CallsSeen;
+import dev.faultline.harness.search.record.DeploymentSeen;
+import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.settings.Setting;
 import dev.faultline.harness.settings.Test;
 import dev.faultline.harness.store.Json;
@@ -109,6 +111,10 @@ final class ScheduleShrinker {
         if (CallsSeen.isIn(run)) {
             throw new IllegalArgumentException(
                     "a call-point search cannot be shrunk; run the trap that its verdict names");
+        }
+        if (SearchRecord.read(run, DeploymentSeen.class).isPresent()) {
+            throw new IllegalArgumentException(
+                    "a search of a deployment cannot be shrunk; its verdict names the stage or the trap that failed");
         }
         TestOptions options = by(run.schedule());
         ProviderSource source = options.source();
