@@ -13,6 +13,8 @@ import java.util.List;
  * @param bytes the size of a message that could not be decoded; otherwise 0
  * @param footprint what the call reads and writes; it is never stored
  * @param connection tells the relayed connections apart; it is never stored
+ * @param permanent the names of the changes that the call makes permanent if it succeeds, such as those of the transaction that it
+ *     commits; a lock and a rollback have none, and the relay lists them only {@linkplain TrappedCalls#inMigration in a migration}
  */
 public record CallMessage(
         CallLink link,
@@ -23,7 +25,8 @@ public record CallMessage(
         String result,
         int bytes,
         Footprint footprint,
-        int connection) {
+        int connection,
+        List<String> permanent) {
     public static final String OK = "ok";
 
     /** The call found or changed nothing, like most polls. */
@@ -40,7 +43,17 @@ public record CallMessage(
             Durability durability,
             String result,
             int bytes) {
-        this(link, call, commands, variant, durability, result, bytes, Footprint.unknown(durability), 0);
+        this(
+                link,
+                call,
+                commands,
+                variant,
+                durability,
+                result,
+                bytes,
+                Footprint.unknown(durability),
+                0,
+                durability.isDurable() ? List.of(call) : List.of());
     }
 
     /** Whether it travels to the caller. A message that a broker pushes does too. */
@@ -50,11 +63,20 @@ public record CallMessage(
 
     public CallMessage asDurable() {
         return new CallMessage(
-                link, call, commands, variant, Durability.DURABLE, result, bytes, Footprint.UNKNOWN, connection);
+                link,
+                call,
+                commands,
+                variant,
+                Durability.DURABLE,
+                result,
+                bytes,
+                Footprint.UNKNOWN,
+                connection,
+                permanent);
     }
 
     public CallMessage withFootprint(Footprint other) {
-        return new CallMessage(link, call, commands, variant, durability, result, bytes, other, connection);
+        return new CallMessage(link, call, commands, variant, durability, result, bytes, other, connection, permanent);
     }
 
     @Override

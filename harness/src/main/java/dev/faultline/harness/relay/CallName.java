@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param commands see {@link CallMessage#commands}
  * @param answersWork whether the message answers one that was not background traffic, and so is none either
  * @param decoded null unless the decoder knows what the call reads and writes
+ * @param committed null unless the decoder knows which changes the call makes permanent
  */
 record CallName(
         String text,
@@ -22,7 +23,8 @@ record CallName(
         List<String> commands,
         Durability durability,
         boolean answersWork,
-        @Nullable Footprint decoded) {
+        @Nullable Footprint decoded,
+        @Nullable List<String> committed) {
     static final CallName NONE = new CallName("", 0, List.of(), Durability.READ).touching(Footprint.NONE);
 
     private static final int PARTS_MAX = 3;
@@ -34,7 +36,7 @@ record CallName(
     private static final Pattern WORD = Pattern.compile("v\\d|(?=.{1,24}$)[A-Z]?[a-z_-]+(?:[A-Z][a-z]{2,}){0,3}");
 
     CallName(String text, int variant, List<String> commands, Durability durability) {
-        this(text, variant, commands, durability, false, null);
+        this(text, variant, commands, durability, false, null, null);
     }
 
     static CallName of(String command) {
@@ -52,19 +54,31 @@ record CallName(
     }
 
     CallName with(Durability other) {
-        return new CallName(text, variant, commands, other, answersWork, decoded);
+        return new CallName(text, variant, commands, other, answersWork, decoded, committed);
     }
 
     CallName touching(Footprint footprint) {
-        return new CallName(text, variant, commands, durability, answersWork, footprint);
+        return new CallName(text, variant, commands, durability, answersWork, footprint, committed);
     }
 
     Footprint footprint() {
         return decoded == null ? Footprint.unknown(durability) : decoded;
     }
 
+    CallName makingPermanent(List<String> changes) {
+        return new CallName(text, variant, commands, durability, answersWork, decoded, changes);
+    }
+
+    /** See {@link CallMessage#permanent}. */
+    List<String> permanent() {
+        if (committed != null) {
+            return committed;
+        }
+        return durability.isDurable() ? List.of(text) : List.of();
+    }
+
     CallName answeringWork(boolean work) {
-        return new CallName(text, variant, commands, durability, work, decoded);
+        return new CallName(text, variant, commands, durability, work, decoded, committed);
     }
 
     /** The same call, as a known pure read if the condition holds. */
@@ -75,7 +89,13 @@ record CallName(
     /** The same name for a call that this detail sets apart, such as its topic. The detail is not kept. */
     CallName varying(Object detail) {
         return new CallName(
-                text, 31 * variant + detail.toString().hashCode(), commands, durability, answersWork, decoded);
+                text,
+                31 * variant + detail.toString().hashCode(),
+                commands,
+                durability,
+                answersWork,
+                decoded,
+                committed);
     }
 
     boolean isNone() {

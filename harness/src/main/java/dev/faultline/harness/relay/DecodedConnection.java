@@ -206,18 +206,27 @@ final class DecodedConnection {
         return result.isEmpty() ? requests : replies;
     }
 
+    private static String printable(String text) {
+        String name = UNPRINTABLE.matcher(CallName.masked(text)).replaceAll("?");
+        return name.substring(0, Math.min(name.length(), NAME_MAX)).strip();
+    }
+
     private HeldMessage observe(CallName call, String result, MessageContent content, int bytes) throws IOException {
-        String name = UNPRINTABLE.matcher(CallName.masked(call.text())).replaceAll("?");
         CallMessage message = new CallMessage(
                 shared.link,
-                name.substring(0, Math.min(name.length(), NAME_MAX)).strip(),
+                printable(call.text()),
                 call.commands(),
                 call.variant(),
                 call.durability(),
                 result,
                 bytes,
                 call.footprint(),
-                number);
+                number,
+                shared.trapped.inMigration()
+                        ? call.permanent().stream()
+                                .map(DecodedConnection::printable)
+                                .toList()
+                        : List.of());
         HeldMessage held = new HeldMessage(message, content, call.answersWork() || (inTransaction && working), sockets);
         if (shared.observer.test(held)) {
             held.awaitDelivery(source(result));

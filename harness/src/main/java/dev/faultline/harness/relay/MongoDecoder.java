@@ -26,6 +26,12 @@ final class MongoDecoder implements ProtocolDecoder {
     private static final Pattern READ = Pattern.compile(
             "find|aggregate|count|distinct|explain|list(?:Collections|Databases|Indexes)|(?:coll|db)Stats");
 
+    /** Only a migration names these by their collection, because stored traps do not. */
+    private static final Pattern OF_MIGRATED_COLLECTION = Pattern.compile("collMod|renameCollection|convertToCapped");
+
+    /** They make nothing permanent, although they are no known pure reads. */
+    private static final Pattern WITHOUT_WRITES = Pattern.compile("get[A-Z]\\w+|list[A-Z]\\w+|\\w+(?:Status|Info)");
+
     private static final Pattern END = Pattern.compile("(?:commit|abort)Transaction");
 
     /**
@@ -81,6 +87,9 @@ final class MongoDecoder implements ProtocolDecoder {
                         && !body.get("pipeline").isCutOff());
         CallName alone = name.readIf(reads);
         CallName call = alone.touching(MongoCollections.of(command, body, alone.durability()));
+        if (WITHOUT_WRITES.matcher(command).matches()) {
+            call = call.makingPermanent(List.of());
+        }
         if (reads || transaction.isEmpty()) {
             return call;
         }
@@ -90,15 +99,17 @@ final class MongoDecoder implements ProtocolDecoder {
     }
 
     /** Commands on one collection differ by the fields that they name, as SQL statements do by their words. */
-    private static CallName name(BsonValue body) throws ProtocolException {
+    private CallName name(BsonValue body) throws ProtocolException {
         String command = body.fields().keySet().stream().findFirst().orElse("");
         if (!COMMAND.matcher(command).matches()) {
             throw new ProtocolException("no command");
         } else if (OF_SESSION.matcher(command).matches()) {
             return CallName.NONE;
         }
-        String collection = body.get(OF_COLLECTION.matcher(command).matches() ? command : "collection")
-                .text();
+        boolean namesCollection = OF_COLLECTION.matcher(command).matches()
+                || (connection.trapped().inMigration()
+                        && OF_MIGRATED_COLLECTION.matcher(command).matches());
+        String collection = body.get(namesCollection ? command : "collection").text();
         return CallName.of(
                         command,
                         CallName.masked(collection).replaceAll("\\d+", "*").replaceAll("[^\\w.*$-]", "_"))

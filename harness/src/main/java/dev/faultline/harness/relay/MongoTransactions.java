@@ -1,8 +1,10 @@
 package dev.faultline.harness.relay;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * MongoDB's latest transactions, each named by its session and its number, and its latest cursors. All connections share them, because
@@ -11,6 +13,7 @@ import java.util.Set;
 final class MongoTransactions {
     private final Set<String> working = Collections.newSetFromMap(ProtocolDecoder.boundedMap());
     private final Map<String, Footprint> written = ProtocolDecoder.boundedMap();
+    private final Map<String, List<String>> writeNames = ProtocolDecoder.boundedMap();
     private final Set<Double> queryCursors = Collections.newSetFromMap(ProtocolDecoder.boundedMap());
 
     /** Notes a cursor that only returns the rest of a query's result. */
@@ -35,12 +38,22 @@ final class MongoTransactions {
     CallName write(String transaction, CallName write) {
         boolean first = !written.containsKey(transaction);
         written.merge(transaction, write.footprint().onlyWrites(), Footprint::and);
+        writeNames.merge(
+                transaction,
+                List.of(write.text()),
+                (earlier, next) -> Stream.concat(earlier.stream(), next.stream())
+                        .distinct()
+                        .toList());
         return write.with(first ? Durability.FIRST_WRITE : Durability.LATER_WRITE);
     }
 
     /** Returns the commit or the abort with its durability, and with the collections that the transaction has written. */
     CallName end(String transaction, CallName end) {
         return end.with(written.containsKey(transaction) ? Durability.COMMIT : Durability.READ)
-                .touching(written.getOrDefault(transaction, Footprint.NONE));
+                .touching(written.getOrDefault(transaction, Footprint.NONE))
+                .makingPermanent(
+                        end.commands().contains("commitTransaction")
+                                ? writeNames.getOrDefault(transaction, List.of())
+                                : List.of());
     }
 }

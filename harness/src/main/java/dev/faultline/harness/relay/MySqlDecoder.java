@@ -113,7 +113,7 @@ final class MySqlDecoder implements ProtocolDecoder {
     private final DecodedConnection connection;
     private final Map<Integer, SqlStatements> statements = ProtocolDecoder.boundedMap();
     private final Queue<Command> commands = new LinkedBlockingQueue<>(DecodedConnection.REMEMBERED_MAX);
-    private final SqlTransaction transaction = new SqlTransaction();
+    private final SqlTransaction transaction;
     private int latestSequence = -1;
 
     /** That of the latest OK packet. */
@@ -121,6 +121,7 @@ final class MySqlDecoder implements ProtocolDecoder {
 
     MySqlDecoder(DecodedConnection connection) {
         this.connection = connection;
+        transaction = new SqlTransaction(connection.trapped().inMigration());
     }
 
     @Override
@@ -211,8 +212,7 @@ final class MySqlDecoder implements ProtocolDecoder {
             connection.received(command.call, CallMessage.OK);
         } else if (packet.type() == 0 && command.type != FETCH) { // A cursor's row begins like an OK packet.
             ByteBuffer fields = packet.fields();
-            boolean empty =
-                    number(fields) == 0 && !command.statements.name().text().matches("BEGIN|COMMIT|ROLLBACK");
+            boolean empty = number(fields) == 0 && countsRows(command.statements);
             number(fields); // The latest generated ID.
             status = fields.getChar();
             correct(command, status);
@@ -226,6 +226,12 @@ final class MySqlDecoder implements ProtocolDecoder {
             connection.received(command.call, CallMessage.OK);
         }
         connection.setInTransaction((status & (IN_TRANSACTION | AUTOCOMMIT)) != AUTOCOMMIT);
+    }
+
+    /** Other statements have an effect although they report no rows. */
+    private boolean countsRows(SqlStatements query) {
+        return !query.name().text().matches("BEGIN|COMMIT|ROLLBACK")
+                && !(connection.trapped().inMigration() && query.hasDefinition());
     }
 
     /** Of several results, only the first is read, and its status is not the final one. */

@@ -26,7 +26,7 @@ final class PostgresDecoder implements ProtocolDecoder {
     private final Map<String, SqlStatements> statements = ProtocolDecoder.boundedMap();
     private final Map<String, SqlStatements> portals = ProtocolDecoder.boundedMap();
     private final Queue<Call> unanswered = new LinkedBlockingQueue<>(DecodedConnection.REMEMBERED_MAX);
-    private final SqlTransaction transaction = new SqlTransaction();
+    private final SqlTransaction transaction;
     private volatile boolean started;
     private PostgresPipeline pipeline;
     private boolean extended;
@@ -45,6 +45,7 @@ final class PostgresDecoder implements ProtocolDecoder {
 
     PostgresDecoder(DecodedConnection connection) {
         this.connection = connection;
+        transaction = new SqlTransaction(connection.trapped().inMigration());
         pipeline = new PostgresPipeline(connection, transaction, unanswered);
     }
 
@@ -130,7 +131,11 @@ final class PostgresDecoder implements ProtocolDecoder {
             case 'W' -> connection.stopDecoding(); // A replication stream begins.
             case 'Z' -> {
                 connection.tls().noteLogin();
-                transaction.correct(answerLast().position(), !body.equals("I"), true);
+                long position = answerLast().position();
+                transaction.correct(position, !body.equals("I"), true);
+                if (body.equals("E")) {
+                    transaction.markFailed(position);
+                }
                 connection.setInTransaction(!body.equals("I"));
                 in.forgetRecent();
             }

@@ -2,8 +2,11 @@ package dev.faultline.harness.relay;
 
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Turns the statements that a PostgreSQL client executes before a Sync into calls. A statement is a call unless its name has occurred since
@@ -24,6 +27,10 @@ final class PostgresPipeline {
     private final SqlTransaction transaction;
     private final Queue<Call> unanswered;
     private final Set<String> named = new HashSet<>();
+
+    /** The changes since the last COMMIT among the replies. Without one, they are permanent only when the pipeline ends. */
+    private final Set<String> changes = new LinkedHashSet<>();
+
     private CallName whole = CallName.NONE;
     private CallName open = CallName.NONE;
     private boolean hasCalls;
@@ -48,6 +55,7 @@ final class PostgresPipeline {
             // The request has been reported, so only its reply can show the tables of this statement.
             open = open.touching(open.footprint().and(statement.footprint()));
         }
+        changes.addAll(statement.permanent());
         executed++;
     }
 
@@ -62,17 +70,25 @@ final class PostgresPipeline {
         CallName query = transaction.execute(last);
         whole = whole.and(query);
         if (!hasCalls) {
-            begin(whole);
+            begin(whole.makingPermanent(changesWith(query)));
         } else if (!query.isNone()) {
             begin(query);
         } else if (open.isNone()) {
             boolean commits = whole.durability() == Durability.DURABLE;
-            begin(SYNC.readIf(!commits).touching(commits ? whole.footprint().onlyWrites() : Footprint.NONE));
+            begin(SYNC.readIf(!commits)
+                    .makingPermanent(changesWith(query))
+                    .touching(commits ? whole.footprint().onlyWrites() : Footprint.NONE));
         } else if (whole.durability() == Durability.DURABLE
                 && !open.durability().isDurable()) {
             open = open.with(Durability.DURABLE); // Its reply is the first after the implicit commit.
         }
-        unanswered.add(new Call(open, executed, true, transaction.position()));
+        unanswered.add(new Call(open.makingPermanent(changesWith(query)), executed, true, transaction.position()));
+    }
+
+    private List<String> changesWith(CallName query) {
+        return Stream.concat(changes.stream(), query.permanent().stream())
+                .distinct()
+                .toList();
     }
 
     /** The earlier statements set an operation's COMMIT apart from that of an idle poller. */
@@ -84,7 +100,12 @@ final class PostgresPipeline {
 
     private void close() {
         if (!open.isNone()) {
-            unanswered.add(new Call(open, executed, false, transaction.position()));
+            boolean commits = open.durability() == Durability.COMMIT;
+            CallName reply = open.makingPermanent(commits ? List.copyOf(changes) : List.of());
+            if (commits) {
+                changes.clear();
+            }
+            unanswered.add(new Call(reply, executed, false, transaction.position()));
             open = CallName.NONE;
         }
     }

@@ -3,6 +3,7 @@ package dev.faultline.harness.relay;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a SQL statement does to its transaction. */
 enum SqlStatementKind {
@@ -92,12 +93,18 @@ enum SqlStatementKind {
         return HARMLESS.contains(word);
     }
 
+    /** The functions that the query calls, and that are not known to be harmless. */
+    static Stream<String> otherFunctionsIn(String query) {
+        return CALL.matcher(query)
+                .results()
+                .filter(name -> name.group(3) != null && name.group(1) == null)
+                .map(name -> name.group(2))
+                .filter(name -> !HARMLESS.contains(name));
+    }
+
     private static SqlStatementKind ofQuery(String query) {
-        boolean pure = !LOCK.matcher(query).find()
-                && CALL.matcher(query)
-                        .results()
-                        .allMatch(name ->
-                                name.group(3) == null || name.group(1) != null || HARMLESS.contains(name.group(2)));
+        boolean pure =
+                !LOCK.matcher(query).find() && otherFunctionsIn(query).findAny().isEmpty();
         return pure ? READ : MAY_WRITE;
     }
 }

@@ -24,6 +24,13 @@ final class SqlStatementNames {
     /** MariaDB's drivers put this before a statement that has a timeout. */
     private static final Pattern SETTINGS = Pattern.compile("(?s)^\\W*set\\s+statement\\b.*?\\bfor\\b");
 
+    /** MySQL and MariaDB run the text of such a comment, unless they are older than its number. */
+    private static final Pattern EXECUTABLE_COMMENT = Pattern.compile("(?s)/\\*M?!\\d*+(.*?)\\*/");
+
+    /** The statements in the body of a routine do not run when it is created. */
+    private static final Pattern ROUTINE = Pattern.compile(
+            "(?s)\\b(create\\s[^;(]*?\\b(?:function|procedure|trigger|event)\\s[^;]*?)\\bbegin\\b.*?;[\\s?]*+end[\\s?]*+(?=;|\\z)");
+
     /** Pools test their connections with a short SELECT of constants or variables. */
     private static final Pattern PROBE = Pattern.compile("select(?!.*\\bfrom\\b)[^(]{0,1000}", Pattern.DOTALL);
 
@@ -68,12 +75,14 @@ final class SqlStatementNames {
     }
 
     private SqlStatements readAll(String sql) {
-        String plain = literals.matcher(sql)
+        String executed =
+                equals(POSTGRES) ? sql : EXECUTABLE_COMMENT.matcher(sql).replaceAll("$1");
+        String plain = literals.matcher(executed)
                 .replaceAll(found -> found.group().startsWith(quote)
                         ? quote + found.group().replace(quote, "").replaceAll("\\W", "_") + quote
                         : " ? ")
                 .toLowerCase(Locale.ROOT);
-        return Stream.of(plain.split(";", -1))
+        return Stream.of(ROUTINE.matcher(plain).replaceAll("$1").split(";", -1))
                 .map(statement -> read(SETTINGS.matcher(statement).replaceFirst("")))
                 .reduce(SqlStatements.NONE, SqlStatements::and);
     }
@@ -86,8 +95,10 @@ final class SqlStatementNames {
             return SqlStatements.NONE;
         }
         boolean mySql = !equals(POSTGRES);
-        List<SqlStatementKind> kinds = SqlStatementKind.of(verb.group(), statement.substring(verb.start()), mySql);
-        return new SqlStatements(ofOne(statement).touching(SqlTables.of(verb.group(), kinds, quoted, mySql)), kinds);
+        String fromVerb = statement.substring(verb.start());
+        List<SqlStatementKind> kinds = SqlStatementKind.of(verb.group(), fromVerb, mySql);
+        CallName name = ofOne(statement).touching(SqlTables.of(verb.group(), kinds, quoted, mySql));
+        return new SqlStatements(name, kinds, SqlChange.of(verb.group(), fromVerb, name, kinds, mySql));
     }
 
     private static CallName ofOne(String statement) {

@@ -5,6 +5,8 @@ package dev.faultline.harness.relay;
  * follows the statements, and the server's status corrects it.
  */
 final class SqlTransaction {
+    private final UncommittedChanges changes = new UncommittedChanges();
+    private final boolean namesObjects;
     private boolean open;
     private boolean autocommit = true;
     private boolean mayHaveWritten;
@@ -13,6 +15,11 @@ final class SqlTransaction {
 
     /** What the next commit will write. */
     private Footprint written = Footprint.NONE;
+
+    /** @param namesObjects whether DDL is named with its object */
+    SqlTransaction(boolean namesObjects) {
+        this.namesObjects = namesObjects;
+    }
 
     /** Returns the name of these statements with their durability. If they commit, they write the tables of their transaction. */
     synchronized CallName execute(SqlStatements statements) {
@@ -24,9 +31,11 @@ final class SqlTransaction {
             all = all.and(execute(kind));
         }
         written = mayHaveWritten ? pending : Footprint.NONE;
+        CallName name = namesObjects ? statements.nameWithObjects() : statements.name();
         // MySQL's "SET autocommit = 1" is a call only if it commits something.
-        return (statements.name().isNone() && all == Durability.COMMIT ? CallName.of("SET") : statements.name())
+        return (name.isNone() && all == Durability.COMMIT ? CallName.of("SET") : name)
                 .with(all)
+                .makingPermanent(changes.execute(statements.changes()))
                 .touching(all.isDurable() ? own.and(pending) : own);
     }
 
@@ -82,11 +91,19 @@ final class SqlTransaction {
     /** Takes over the server's state after the query at this position, unless a later query has changed it again. */
     synchronized void correct(long position, boolean isOpen, boolean hasAutocommit) {
         if (position == executed) {
+            changes.correct(isOpen, hasAutocommit);
             open = isOpen;
             autocommit = hasAutocommit;
             if (!open && autocommit) {
                 end();
             }
+        }
+    }
+
+    /** Notes that PostgreSQL will only roll the transaction back, unless a later query has changed that. */
+    synchronized void markFailed(long position) {
+        if (position == executed) {
+            changes.markFailed();
         }
     }
 

@@ -3,7 +3,10 @@ package dev.faultline.harness.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.harness.fault.call.CallPoint;
+import dev.faultline.harness.fault.call.DurableCall;
+import dev.faultline.harness.fault.call.DurableCalls;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,25 @@ class MongoTrafficTest extends ObservedConnection {
         update("lockedAt", 1);
         update("finishedAt", 0);
         assertThat(seen).containsExactly("update jobs = ok", "update jobs", "update jobs = empty");
+    }
+
+    @Test
+    void a_migration_has_the_commands_that_change_a_collection_as_durable_calls() throws IOException {
+        pair = RelayedPair.through(relay, TrappedCalls.OF_MIGRATION);
+        DurableCalls durable = new DurableCalls();
+        traffic.listen(durable::add);
+        for (String command : List.of("getParameter", "listIndexes", "createIndexes", "collMod", "renameCollection")) {
+            exchange(request(string(command, "jobs")), reply(OK));
+        }
+        poll(1, pair);
+
+        assertThat(durable.all())
+                .extracting(DurableCall::statement)
+                .containsExactly(
+                        "createIndexes jobs",
+                        "collMod jobs",
+                        "renameCollection jobs",
+                        "commitTransaction of delete jobs");
     }
 
     private void poll(int deleted, RelayedPair committer) throws IOException {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A slash separates the queries of one connection, and their footprints. */
 class SqlTablesTest {
     private static String footprints(SqlStatementNames dialect, String queries) {
-        SqlTransaction transaction = new SqlTransaction();
+        SqlTransaction transaction = new SqlTransaction(false);
         return Stream.of(queries.split(" / ", -1))
                 .map(query -> ObservedConnection.text(
                         transaction.execute(dialect.of(query)).footprint()))

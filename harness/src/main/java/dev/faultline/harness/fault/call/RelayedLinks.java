@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,20 +58,25 @@ public final class RelayedLinks implements AutoCloseable {
      * @param named the traps that name a call
      */
     public void install(Field field, List<CallTrap> named) {
-        install(field, StackHosts.create(field), named);
+        install(field, StackHosts.create(field), link -> trapped(named, link));
+    }
+
+    /** The same for the calls of a migration, which {@link DurableCalls} needs. It includes the jobs and the services of both versions. */
+    public void installForMigration(Field field) {
+        install(field, StackHosts.create(field), link -> TrappedCalls.OF_MIGRATION);
     }
 
     /** The same for a stack that has started, whose services in no group can get no host any more. */
     public void installOnRunningNodes(Field field) {
-        install(field, StackHosts.ofNodes(field), List.of());
+        install(field, StackHosts.ofNodes(field), link -> TrappedCalls.NONE);
     }
 
-    private void install(Field field, StackHosts hosts, List<CallTrap> named) {
+    private void install(Field field, StackHosts hosts, Function<CallLink, TrappedCalls> names) {
         stack = hosts;
-        AllAtOnce.each(hosts.hosts(), host -> install(field, host, named));
+        AllAtOnce.each(hosts.hosts(), host -> install(field, host, names));
     }
 
-    private void install(Field field, Host host, List<CallTrap> named) {
+    private void install(Field field, Host host, Function<CallLink, TrappedCalls> names) {
         if (!(field.cluster().network() instanceof SeesAllTraffic network
                 && host.machine().shell() instanceof SshShell shell)) {
             throw new IllegalStateException("the nodes of this provider cannot relay their calls");
@@ -91,7 +97,7 @@ public final class RelayedLinks implements AutoCloseable {
                     route,
                     exit -> ssh.fromNode(relay.listen(
                             link,
-                            trapped(named, link),
+                            names.apply(link),
                             new ProxySocketReset(shell, route.listen()),
                             keys(field, route),
                             ssh.toNode(exit)))));

@@ -24,7 +24,8 @@ class OperationTraceTest {
                 result,
                 0,
                 Footprint.unknown(Durability.DURABLE),
-                connection);
+                connection,
+                List.of());
         trace.add(message);
         return message;
     }

@@ -42,7 +42,7 @@ class RacePointsTest {
             int connection = Integer.parseInt(parts[1]);
             for (String result : List.of("", kind.equals("miss") ? CallMessage.EMPTY : CallMessage.OK)) {
                 trace.add(new CallMessage(
-                        LINK, name, List.of(kind), 0, KINDS.get(kind), result, 0, footprint, connection));
+                        LINK, name, List.of(kind), 0, KINDS.get(kind), result, 0, footprint, connection, List.of()));
             }
         }
         return trace.points();

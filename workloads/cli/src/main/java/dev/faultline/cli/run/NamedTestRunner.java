@@ -8,7 +8,6 @@ import dev.faultline.cli.console.ExitCode;
 import dev.faultline.cli.console.GracefulShutdown;
 import dev.faultline.cli.console.PathFormat;
 import dev.faultline.cli.options.ClassPathOption;
-import dev.faultline.harness.fault.trap.TrapSpec.CallSearch;
 import dev.faultline.harness.fault.trap.Traps;
 import dev.faultline.harness.run.console.Console;
 import dev.faultline.harness.settings.Setting;
@@ -84,7 +83,7 @@ public final class NamedTestRunner {
      */
     private static List<OptionSpec> optionsFor(ChosenNamedTest test, RunCommand given, ParseResult typed) {
         Traps own = Traps.parse(test.declared().options().getOrDefault(Setting.TRAP.name(), List.of()));
-        boolean whole = !own.has(CallSearch.class)
+        boolean whole = !own.planTrials()
                 && !typed.hasMatchedOption(Setting.TRAP.name())
                 && !given.selection.contains(test.name());
         boolean unsplit = !given.selection.contains(test.name())

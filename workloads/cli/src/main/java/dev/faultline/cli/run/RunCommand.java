@@ -219,6 +219,9 @@ public final class RunCommand implements Callable<Integer> {
                         "--search: guided generates its own schedules from --faults; remove " + setting);
             }
         }
+        if (runs.isGuided() && test.settings().searchUpgrade()) {
+            throw new IllegalArgumentException("--search: guided cannot replay a journey; choose another workload");
+        }
         if (dryRun && test.expect() != null) {
             throw new IllegalArgumentException("--expect: a dry run has no verdict; remove --expect or --dry-run");
         }

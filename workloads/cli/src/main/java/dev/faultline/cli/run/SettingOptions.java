@@ -149,6 +149,7 @@ final class SettingOptions {
                         "'every-catch-up' interrupts the catch-ups of a replica at each point. 'kill end of message 1 during catch-up-600+restart' interrupts one.",
                         "'every-write' tries a race, a reset, a close and a kill at each write between tiers, and 'every-call' at each call. 'kill after api/postgres COMMIT' tries one.",
                         "'race every-pair' races any two writes of a journey, and compares the outcome with their serial orders.",
+                        "'every-migration-call' kills the new version after each durable call of its start, and races two of its replicas. 'kill after app/db COMMIT 3 during upgrade' tries one.",
                         "'kill log REGEX' kills a node that logs a match, and 'kill leader-change' a new leader. Repeat the option for several traps."),
                 value(Setting.FIRST_FAULT, "TIME", "Lets the cluster work for this long before the first fault."),
                 flag(

@@ -220,9 +220,7 @@ public final class TestOptions {
 
     /** The workloads that a call-point search takes in turn, because the test names none; otherwise empty. */
     List<String> workloadsToSearch() {
-        if (namesWorkload()
-                || !settings().get(Setting.TRAP).areAtCalls()
-                || !(system() instanceof TakesOperations clients)) {
+        if (namesWorkload() || !settings().sendSingleOperations() || !(system() instanceof TakesOperations clients)) {
             return List.of();
         }
         // Only a set has effects, so it comes first.
@@ -231,6 +229,9 @@ public final class TestOptions {
                         && !clients.declaredOperations(name).isEmpty())
                 .sorted(Comparator.comparing(name -> !name.equals("set")))
                 .toList();
+        if (settings().get(Setting.TRAP).interruptMigration()) {
+            return declared.stream().limit(1).toList(); // The migration is the same for each.
+        }
         // Only a journey has pairs. Other searches leave it out, because it takes long and has a test of its own.
         boolean pairs = settings().get(Setting.TRAP).raceEveryPair();
         return declared.stream()
@@ -317,7 +318,7 @@ public final class TestOptions {
                 : Stream.concat(hosts.words().stream(), kubernetes.words().stream())
                         .toList();
         TestBuilder builder = new TestBuilder(resolvedSystem, resolvedWorkload);
-        if (namedTest != null && all.get(Setting.TRAP).areAtCalls()) {
+        if (namedTest != null && (all.sendSingleOperations() || resolvedWorkload instanceof ReplaysJourney)) {
             builder.namedTest(namedTest.apply(resolvedSystem));
         }
         return builder.provider(source)
