@@ -11,6 +11,7 @@ import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.load.ReplyLog;
 import dev.faultline.harness.support.files.UncheckedIo;
+import dev.faultline.harness.system.version.VersionTimeline;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -74,6 +75,11 @@ public final class ViewerData {
                                 seconds(marker.from()),
                                 seconds(marker.to())))
                         .toList());
+        data.put(
+                "versions",
+                run.optionalFile(VersionTimeline::file, VersionTimeline.class)
+                        .map(versions -> VersionLanes.of(versions, end))
+                        .orElse(VersionLanes.NONE));
         data.put("rows", new TimelineBarRows(run, end).rows());
         data.put("charts", new LineCharts(run, end).charts());
         data.put("trace", trace == null ? null : SequenceDiagram.of(trace));

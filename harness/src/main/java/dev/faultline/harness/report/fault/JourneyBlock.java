@@ -124,7 +124,7 @@ public final class JourneyBlock {
     public void drawStories(Html html) {
         analysis().ifPresent(journey -> {
             drawStories(html, journey, true);
-            drawKnown(html);
+            drawKnown(html, run);
             if (!run.valid()) {
                 drawStories(html, journey, false);
             }
@@ -153,14 +153,14 @@ public final class JourneyBlock {
                 .orElse(CallsSeen.NOTHING);
     }
 
-    private Optional<Clause> clauseAbout(String topic) {
+    static Optional<Clause> clauseAbout(ReportInput run, String topic) {
         return run.verdict().clauses(Role::isInStory).stream()
                 .filter(clause -> clause.topic().equals(topic))
                 .findFirst();
     }
 
-    private void drawKnown(Html html) {
-        clauseAbout(VerdictDetailLines.KNOWN).map(OfferedSetting::of).ifPresent(known -> {
+    static void drawKnown(Html html, ReportInput run) {
+        clauseAbout(run, VerdictDetailLines.KNOWN).map(OfferedSetting::of).ifPresent(known -> {
             html.open("section", "class", "doc story known")
                     .leaf("h2", "Keep this test in CI")
                     .leaf("p", VerdictProse.sentence(known.introduction()), "class", "q")
@@ -175,8 +175,12 @@ public final class JourneyBlock {
         html.open("p", "class", "q")
                 .text(extent + ". This test repeats one: ")
                 .leaf("code", test)
-                .close()
-                .open("p", "class", "q")
+                .close();
+        drawSymptom(html, symptom);
+    }
+
+    static void drawSymptom(Html html, String symptom) {
+        html.open("p", "class", "q")
                 .text("Its symptom for known is ")
                 .leaf("code", Symptoms.quoted(symptom))
                 .close();
@@ -335,7 +339,7 @@ public final class JourneyBlock {
             }
             table.close();
             drawGaps(html, journey);
-            clauseAbout(VerdictDetailLines.GAPS_OF_RACES)
+            clauseAbout(run, VerdictDetailLines.GAPS_OF_RACES)
                     .ifPresent(gaps -> html.leaf("p", VerdictProse.sentence(gaps.text()), "class", "q"));
             drawWarnings(html, racesOf(journey).warnings());
             html.close();

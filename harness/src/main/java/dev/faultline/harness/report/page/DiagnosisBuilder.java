@@ -6,6 +6,7 @@ import dev.faultline.checkers.picture.PictureOperation;
 import dev.faultline.checkers.picture.PictureTextFormat;
 import dev.faultline.checkers.picture.TimelineMark.Look;
 import dev.faultline.harness.report.fault.CallPointBlock;
+import dev.faultline.harness.report.fault.DeploymentBlock;
 import dev.faultline.harness.report.fault.JourneyBlock;
 import dev.faultline.harness.report.stored.Call;
 import dev.faultline.harness.report.stored.CitedRequest;
@@ -104,7 +105,7 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
                         .orElse(null));
     }
 
-    /** Only the first symptom is traced to its operations, so no kind of fault is known to explain another, except in a journey. */
+    /** Only the first symptom is traced to its operations, so no kind of fault is known to explain another, except in a journey or a deployment. */
     private Map<String, List<String>> faultKinds() {
         int affected = why.trace().affected().size();
 
@@ -118,6 +119,9 @@ public record DiagnosisBuilder(ReportInput run, ViolationView why) {
         for (String symptom : Symptoms.orCauses(run.verdict())) {
             kinds.put(symptom, kinds.isEmpty() ? List.copyOf(names.keySet()) : List.of());
         }
+        DeploymentBlock.of(run).stream()
+                .flatMap(deployment -> deployment.seen().failures().stream())
+                .forEach(failure -> kinds.put(Symptoms.of(failure.checker(), failure.symptom()), List.of("upgrade")));
         kinds.putAll(new JourneyBlock(run).faultKinds());
         return kinds;
     }

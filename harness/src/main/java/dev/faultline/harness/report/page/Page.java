@@ -7,6 +7,7 @@ import dev.faultline.harness.report.fault.BackupBlock;
 import dev.faultline.harness.report.fault.BalancingBlock;
 import dev.faultline.harness.report.fault.CallPointBlock;
 import dev.faultline.harness.report.fault.CatchUpBlock;
+import dev.faultline.harness.report.fault.DeploymentBlock;
 import dev.faultline.harness.report.fault.EvidenceTableBlock;
 import dev.faultline.harness.report.fault.FaultCards;
 import dev.faultline.harness.report.fault.JourneyBlock;
@@ -90,12 +91,20 @@ public final class Page {
         html.add(new Block("guilty-call", "The guilty call", calls::drawFinding).draw());
         CatchUpBlock catchUps = new CatchUpBlock(run);
         html.add(new Block("guilty-catch-up", "The guilty catch-up", catchUps::drawFinding).draw());
+        html.add(new Block(
+                        "deployment",
+                        "The deployment",
+                        into -> DeploymentBlock.of(run).ifPresent(block -> block.draw(into)))
+                .draw());
         JourneyBlock journey = new JourneyBlock(run);
+        boolean toldAbove = journey.tellsEveryViolation()
+                || DeploymentBlock.of(run)
+                        .filter(DeploymentBlock::tellsEveryViolation)
+                        .isPresent();
         Block steps = new Block("journey", "The journey’s steps", journey::drawSteps);
-        Block claimsAndPicture =
-                new Block("why", "Why", new WhyBlock(run, why, faults, journey.tellsEveryViolation())::draw);
+        Block claimsAndPicture = new Block("why", "Why", new WhyBlock(run, why, faults, toldAbove)::draw);
         html.add(new Block("stories", "The journey’s findings", journey::drawStories).draw());
-        (journey.tellsEveryViolation() ? List.of(steps, claimsAndPicture) : List.of(claimsAndPicture, steps))
+        (toldAbove ? List.of(steps, claimsAndPicture) : List.of(claimsAndPicture, steps))
                 .forEach(block -> html.add(block.draw()));
         html.add(new Block("trials", "The trials", new TrialTable(run)::draw).draw())
                 .close();

@@ -2,9 +2,11 @@ package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.fault.record.IdleLinkFaults;
 import dev.faultline.harness.report.chart.FaultSpan;
+import dev.faultline.harness.report.fault.DeploymentBlock;
 import dev.faultline.harness.report.parts.Figures;
 import dev.faultline.harness.report.parts.Shown;
 import dev.faultline.harness.report.parts.VerdictBadge;
+import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.VerdictRecord;
@@ -55,6 +57,8 @@ final class SummarySentences {
             Map.entry("not-recovered", "the system did not recover in time"),
             Map.entry("fault-not-proved", "Faultline could not prove that every fault took effect"),
             Map.entry("objective-undecided", "an objective could not be measured"),
+            Map.entry("no-migration", "the upgrade has no migration to interrupt"),
+            Map.entry("deployment-undecided", "a part of the deployment stayed undecided"),
             Map.entry("incident", "the run did not go as planned"));
 
     private final ReportInput run;
@@ -67,6 +71,9 @@ final class SummarySentences {
 
     /** The result of a run without a violation. A violation's sentence comes with its picture. */
     String result() {
+        if (sign == VerdictBadge.VALID && DeploymentBlock.of(run).isPresent()) {
+            return VerdictProse.sentence(run.verdict().sentence());
+        }
         long effective =
                 FaultSpan.of(run).stream().filter(FaultSpan::tookEffect).count();
         return sign != VerdictBadge.VALID

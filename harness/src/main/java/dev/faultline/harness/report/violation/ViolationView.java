@@ -15,6 +15,8 @@ import dev.faultline.harness.report.parts.Html;
 import dev.faultline.harness.report.parts.VerdictProse;
 import dev.faultline.harness.report.stored.ReportInput;
 import dev.faultline.harness.report.stored.ViolatingCalls;
+import dev.faultline.harness.search.record.DeploymentSeen;
+import dev.faultline.harness.search.record.DeploymentWording;
 import dev.faultline.harness.search.record.ImagesSeen;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.search.record.StackFailure;
@@ -183,6 +185,12 @@ public final class ViolationView {
                     .limit(PICTURES_OF_A_KIND_MAX)
                     .forEach(failure -> pictures.add(new WholeRunPicture(run, scene)
                             .of(failure, SearchRecord.read(folder()).orElseThrow()))));
+        } else if (DeploymentWording.isChecker(found.checker())) {
+            attempt(() -> SearchRecord.read(folder(), DeploymentSeen.class).stream()
+                    .flatMap(search -> ((DeploymentSeen) search.seen()).failures().stream())
+                    .filter(failure -> failure.checker().equals(found.checker()))
+                    .limit(PICTURES_OF_A_KIND_MAX)
+                    .forEach(failure -> pictures.add(new WholeRunPicture(run, scene).of(failure))));
         } else if (found.checker().equals(CheckResultRecord.FINDING)) {
             Map<?, ?> violated = FindingDetail.ANOMALIES.in(found.details()).orElse(Map.of());
             Map<String, List<CheckResultRecord>> byName = run.observed().checks().stream()

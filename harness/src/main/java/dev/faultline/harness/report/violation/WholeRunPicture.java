@@ -12,16 +12,19 @@ import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.harness.fault.record.FailedStarts;
 import dev.faultline.harness.report.parts.Shown;
 import dev.faultline.harness.report.stored.ReportInput;
+import dev.faultline.harness.search.record.DeploymentSeen;
 import dev.faultline.harness.search.record.SearchFinding;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.search.record.StackFailure;
 import dev.faultline.harness.search.record.Trial;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.log.LogLine;
+import dev.faultline.harness.store.view.Symptoms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Shows a violation that cites no operation, over the requests and faults of the whole run. */
@@ -105,6 +108,22 @@ record WholeRunPicture(ReportInput run, ViolationContext scene) {
             exit.logLines().forEach(line -> log.add(new Line("", line, line.equals(exit.line()), -1)));
         }
         return picture(failure.checker(), PictureSelector.headline(failure.sentence()), lanes, log);
+    }
+
+    /** A failure in a search of a deployment, whose record has no time for it. */
+    Picture of(DeploymentSeen.Failure failure) {
+        String fields = failure.differences().stream()
+                .limit(QUOTES_MAX)
+                .map(one ->
+                        one.request() + ": " + one.field() + " was " + one.actual() + " instead of " + one.expected())
+                .collect(Collectors.joining("\n"));
+        LaneBuilder lanes = new LaneBuilder(scene);
+        lanes.step(
+                Symptoms.of(failure.checker(), failure.symptom()),
+                fields,
+                new TimelineMark(Look.FORBIDDEN, "", 0, run.end(), failure.symptom()));
+        List<Line> log = failure.logLines().stream().map(Line::of).toList();
+        return picture(Shown.cut(failure.symptom(), 40), PictureSelector.headline(failure.sentence()), lanes, log);
     }
 
     /** Any other finding, such as a missed objective, with the log lines that it quotes. */

@@ -52,14 +52,14 @@ public record VersionTimeline(String oldVersion, String newVersion, List<Change>
 
     /** Empty for a run that does not upgrade a stack. */
     public static Optional<VersionTimeline> read(RunFolder run) {
-        return Optional.of(in(run)).filter(Files::exists).map(file -> Json.read(file, VersionTimeline.class));
+        return Optional.of(file(run)).filter(Files::exists).map(file -> Json.read(file, VersionTimeline.class));
     }
 
     public void write(RunFolder run) {
-        Json.write(in(run), this);
+        Json.write(file(run), this);
     }
 
-    private static Path in(RunFolder run) {
+    public static Path file(RunFolder run) {
         return run.path().resolve("versions.json");
     }
 }

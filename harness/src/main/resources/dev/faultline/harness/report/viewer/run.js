@@ -44,6 +44,7 @@
  * @property {NodeRow[]} nodes
  * @property {Fault[]} faults
  * @property {Marker[]} markers
+ * @property {{rows: BarRow[], legend: {look: string, label: string}[]}} versions
  * @property {BarRow[]} rows
  * @property {Chart[]} charts
  * @property {{lanes: string[], rows: TraceRow[]} | null} trace

@@ -55,7 +55,8 @@ export function drawTimeline() {
   fill(legend,
     html('span', {}, 'by send time:'),
     entries.filter(([look]) => plot.querySelector(`.${look}`)).map(([look, label]) => swatch(look, label)),
-    timelineRows().map(row => row.note && html('span', {}, `${row.name}: ${row.note}`)),
+    run.versions.legend.map(({look, label}) => swatch(look, label)),
+    timeline.rows.map(row => row.note && html('span', {}, `${row.name}: ${row.note}`)),
     moreRows > 0 && html('a', {href: '#metrics-pane'}, `${moreRows} more under Metrics`));
   zoomButton.disabled = !state.range;
   showCursor(state.t);

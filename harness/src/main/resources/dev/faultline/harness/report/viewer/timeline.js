@@ -37,7 +37,7 @@ export function drawRange(axis, top, height) {
 export class Timeline {
   /** @param {number} width */
   constructor(width) {
-    this.rows = timelineRows();
+    this.rows = [...run.versions.rows, ...timelineRows()];
     const names = [...run.nodes, ...this.rows].map(row => textWidth(row.name) * 1.15 + 10);
     const left = Math.round(clamp(Math.max(...names), width < 640 ? 64 : 84, Math.max(64, width / 8)));
     this.axis = new Axis(currentView(), left, width);
