@@ -46,7 +46,7 @@ record DeploymentRules(SearchRecord search, DeploymentSeen seen, List<String> na
                 mayLeaveStackDown()
                         ? exempt("the search ended with a failure or a doubt")
                         : List.of(
-                                Rule.required(FaultRules::tookEffect),
+                                Rule.required(DeploymentRules::upgradeWasProved),
                                 InventoryRules::everyLoadRan,
                                 FaultRules::nothingElseHappened);
             case SERVICE -> exempt("a search of a deployment measures no availability");
@@ -59,6 +59,15 @@ record DeploymentRules(SearchRecord search, DeploymentSeen seen, List<String> na
 
     private boolean mayLeaveStackDown() {
         return !seen.failures().isEmpty() || !seen.doubts().isEmpty() || search.unfinished() != null;
+    }
+
+    /** The proof is required, but does not show the claim, which speaks of faults under load. */
+    private static List<RuleResult> upgradeWasProved(StoredRun run) {
+        return FaultRules.tookEffect(run).stream()
+                .map(result -> result instanceof RuleResult.Evidence
+                        ? new RuleResult.Exempt("the upgrade took effect, but between requests")
+                        : result)
+                .toList();
     }
 
     /** A check that was false counts, but one without an answer only follows from the search's end. */

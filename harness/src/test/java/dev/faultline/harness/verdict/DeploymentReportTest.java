@@ -31,7 +31,8 @@ class DeploymentReportTest {
         run.verdict(directory);
         RunFolder folder = new RunFolder(directory);
         Report.write(folder);
-        return Files.readString(folder.report());
+        String page = Files.readString(folder.report());
+        return page.substring(page.indexOf("<header data-block"));
     }
 
     private static Change change(String container, StackVersion version, String image, long seconds) {

@@ -63,7 +63,7 @@ public record DeploymentBlock(ReportInput run, SearchRecord search, DeploymentSe
 
     private void drawFailure(Html html, Failure failure) {
         html.open("section", "class", "doc story failure")
-                .leaf("h2", VerdictProse.sentence(Shown.cut(failure.symptom(), CHARS_MAX)))
+                .leaf("h2", capitalized(Shown.cut(failure.symptom(), CHARS_MAX)))
                 .leaf(
                         "p",
                         VerdictProse.sentence(Shown.cut(failure.sentence(), SENTENCE_CHARS_MAX)),
@@ -165,11 +165,12 @@ public record DeploymentBlock(ReportInput run, SearchRecord search, DeploymentSe
                 : Stream.empty();
         html.open("ul", "class", "notes q");
         Stream.concat(seen.warnings().stream().map(warning -> "warning: " + warning), besideViolation)
-                .forEach(note -> html.leaf("li", Shown.cut(capitalized(note), SENTENCE_CHARS_MAX)));
+                .forEach(note ->
+                        html.leaf("li", Shown.cut(VerdictProse.sentence(capitalized(note)), SENTENCE_CHARS_MAX)));
         html.close();
     }
 
     private static String capitalized(String note) {
-        return VerdictProse.sentence(Character.toUpperCase(note.charAt(0)) + note.substring(1));
+        return Character.toUpperCase(note.charAt(0)) + note.substring(1);
     }
 }
