@@ -51,7 +51,7 @@ final class AuxiliaryContainers {
     /**
      * @param check the container's health check, if it has one
      */
-    private record CreatedContainer(String id, Optional<GuestCheck> check) {}
+    private record CreatedContainer(String id, Neighbour neighbour, Optional<GuestCheck> check) {}
 
     /**
      * Creates no containers yet.
@@ -88,7 +88,7 @@ final class AuxiliaryContainers {
 
     void start(Neighbour neighbour, Cluster cluster) {
         try {
-            created.put(neighbour.name(), make(neighbour, cluster));
+            created.put(neighbour.name(), make(neighbour, cluster, Optional.empty()));
         } catch (DockerException e) {
             throw notStarted(neighbour, e);
         }
@@ -115,9 +115,18 @@ final class AuxiliaryContainers {
 
     /** Creates a container without starting it, in the place of the neighbour's present one if there is one. */
     void replace(Neighbour neighbour, Cluster cluster) {
+        replace(neighbour, cluster, Optional.empty());
+    }
+
+    SavedContainer.Place place(String name, Cluster cluster) {
+        Neighbour neighbour = started(name).neighbour();
+        return new SavedContainer.Place(name, () -> id(name), files -> replace(neighbour, cluster, files));
+    }
+
+    private void replace(Neighbour neighbour, Cluster cluster, Optional<String> files) {
         present(neighbour.name())
                 .ifPresent(id -> retired.retire(containerOf.apply(neighbour.name()), id, ContainerReplacer.Data.KEPT));
-        created.put(neighbour.name(), make(neighbour, cluster));
+        created.put(neighbour.name(), make(neighbour, cluster, files));
     }
 
     /** The ID of the neighbour's container; empty if it has none. */
@@ -125,9 +134,10 @@ final class AuxiliaryContainers {
         return Optional.ofNullable(created.get(neighbour)).map(CreatedContainer::id);
     }
 
-    private CreatedContainer make(Neighbour neighbour, Cluster cluster) {
+    /** @param files the image with the files of an earlier container, if the new one is to be its copy */
+    private CreatedContainer make(Neighbour neighbour, Cluster cluster, Optional<String> files) {
         InspectImageResponse image = images.apply(neighbour.image());
-        CreateContainerCmd command = client.createContainerCmd(Objects.requireNonNull(image.getId()));
+        CreateContainerCmd command = client.createContainerCmd(files.orElse(Objects.requireNonNull(image.getId())));
         neighbour.configure(command, cluster);
         ContainerConfig shipped = Optional.ofNullable(image.getConfig()).orElseGet(ContainerConfig::new);
         Optional<GuestCheck> check = GuestCheck.takenFrom(command, shipped);
@@ -151,8 +161,10 @@ final class AuxiliaryContainers {
         }
         retired.passOnVolumes(containerOf.apply(neighbour.name()), command, shipped);
         String id = factory.apply(containerOf.apply(neighbour.name()), command);
-        neighbour.fill(client, id);
-        return new CreatedContainer(id, check);
+        if (files.isEmpty()) {
+            neighbour.fill(client, id);
+        }
+        return new CreatedContainer(id, neighbour, check);
     }
 
     /** The container whose network the neighbour shares; null if it has its own. */

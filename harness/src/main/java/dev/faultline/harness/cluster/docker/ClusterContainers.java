@@ -6,6 +6,7 @@ import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.Version;
 import dev.faultline.checkers.input.SettingException;
 import dev.faultline.harness.cluster.Addressing;
@@ -307,6 +308,17 @@ final class ClusterContainers {
         String id = command.withName(name).withLabels(all).exec().getId();
         containers.add(new Resource(id, name));
         return id;
+    }
+
+    /** Starts a container of the node image that has these mounts and no network, and only waits for commands. Returns its ID. */
+    String startIdle(String name, List<Mount> mounts) {
+        return start(
+                nameOf(name),
+                client.createContainerCmd(images.node())
+                        .withEntrypoint("sleep", "infinity")
+                        .withHostConfig(HostConfig.newHostConfig()
+                                .withNetworkMode("none")
+                                .withMounts(mounts)));
     }
 
     GuestContainers guests(Clock clock) {

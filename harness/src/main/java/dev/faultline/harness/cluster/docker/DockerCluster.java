@@ -204,6 +204,11 @@ final class DockerCluster
     }
 
     @Override
+    public SavedData saveData() {
+        return SavedStack.of(this, containers, guests, neighbours);
+    }
+
+    @Override
     public void removeWithVolumes() {
         List<String> removed = new ArrayList<>(neighbours.forgetEnded());
         removed.addAll(guests.forgetAll());

@@ -73,6 +73,7 @@ final class GuestContainers {
     private record CreatedContainer(
             String id,
             String helper,
+            Guest guest,
             Guests.Terms terms,
             Optional<GuestDiskMounter> disk,
             AtomicBoolean filled,
@@ -169,6 +170,32 @@ final class GuestContainers {
 
     private String placeOf(String node) {
         return containerOf.apply(node) + "-guest";
+    }
+
+    /** Empty if the node has no container. */
+    Optional<SavedContainer.Place> place(Node node, Cluster cluster) {
+        return Optional.ofNullable(created.get(node.name())).map(saved -> {
+            boolean filled = saved.filled().get();
+            boolean started = saved.started().get();
+            return new SavedContainer.Place(
+                    node.toString(), () -> on(node.name()).orElseThrow(), files -> {
+                        CreatedContainer old = Objects.requireNonNull(created.get(node.name()));
+                        synchronized (old) {
+                            retired.retire(placeOf(node.name()), old.id(), ContainerReplacer.Data.KEPT);
+                            retired.discard(old.helper());
+                            CreatedContainer next = make(node, saved.guest(), saved.terms(), cluster, files);
+                            next.filled().set(filled);
+                            next.started().set(started);
+                            created.put(node.name(), next);
+                        }
+                    });
+        });
+    }
+
+    boolean hasDisk(Node node) {
+        return Optional.ofNullable(created.get(node.name()))
+                .flatMap(CreatedContainer::disk)
+                .isPresent();
     }
 
     void awaitStart(Node node) {
@@ -343,10 +370,15 @@ final class GuestContainers {
     }
 
     private CreatedContainer make(Node node, Guest guest, Guests.Terms terms, Cluster cluster) {
+        return make(node, guest, terms, cluster, Optional.empty());
+    }
+
+    /** @param files the image with the files of an earlier container, if the new one is to be its copy */
+    private CreatedContainer make(Node node, Guest guest, Guests.Terms terms, Cluster cluster, Optional<String> files) {
         InspectImageResponse image = images.of(guest.image());
         ContainerConfig shipped = Optional.ofNullable(image.getConfig()).orElseGet(ContainerConfig::new);
         // Use the ID, because the name may move to another image and all nodes must run the same one.
-        CreateContainerCmd command = client.createContainerCmd(Objects.requireNonNull(image.getId()));
+        CreateContainerCmd command = client.createContainerCmd(files.orElse(Objects.requireNonNull(image.getId())));
         guest.configure(command, node, cluster);
         ReservedPortAndUserCheck.refuse(NamedImage.of(guest, guest.image()), shipped, command);
         Optional<GuestDiskMounter> disk = GuestDiskMounter.under(terms.data(), node);
@@ -370,7 +402,9 @@ final class GuestContainers {
         command.withHostConfig(config);
         retired.passOnVolumes(placeOf(node.name()), command, shipped);
         String id = factory.apply(placeOf(node.name()), command);
-        guest.fill(client, id);
+        if (files.isEmpty()) {
+            guest.fill(client, id);
+        }
         String helper = factory.apply(
                 containerOf.apply(node.name()) + "-helper",
                 ProcessAccessSidecar.configure(client.createContainerCmd(ofNode.getImageId()), id, config));
@@ -387,6 +421,7 @@ final class GuestContainers {
         return new CreatedContainer(
                 id,
                 helper,
+                guest,
                 terms,
                 disk,
                 new AtomicBoolean(),

@@ -106,6 +106,13 @@ record GuestDiskMounter(String folder) {
                 .orThrow();
     }
 
+    /** Replaces all files on the node's disk, and makes the new ones durable. */
+    static void refill(Node node, Runnable copy) {
+        empty(node);
+        copy.run();
+        node.shell().exec(Shell.PATIENCE, List.of("faultline-disk", "sync")).orThrow();
+    }
+
     /** Mounts the disk and lets the program start. */
     void open(Node node, String gate) {
         graft(node, "put", gate);

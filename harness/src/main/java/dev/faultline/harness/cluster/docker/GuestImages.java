@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -47,6 +48,7 @@ final class GuestImages {
     private final DockerClient client;
     private final String network;
     private final List<String> tags = new ArrayList<>();
+    private final Set<String> committed = ConcurrentHashMap.newKeySet();
     private final Map<String, InspectImageResponse> found = new ConcurrentHashMap<>();
 
     /** @param network the name of the cluster's network, which the tags contain */
@@ -80,7 +82,7 @@ final class GuestImages {
         return ID_OR_DIGEST.matcher(image).matches();
     }
 
-    /** The tags that this cluster has asked for. */
+    /** The tags that this cluster has asked for, latest first, because an image may be based on an earlier one. */
     synchronized List<String> tags() {
         return List.copyOf(tags);
     }
@@ -100,9 +102,23 @@ final class GuestImages {
         return client.inspectImageCmd(REPOSITORY + ":" + tag).exec();
     }
 
+    /** Keeps the files that a container has outside its volumes as an image of this cluster, and returns its ID. */
+    String commit(String container) {
+        String image = client.commitCmd(container)
+                .withRepository(REPOSITORY)
+                .withTag(nextTag())
+                .exec();
+        committed.add(image);
+        return image;
+    }
+
+    boolean isCommitted(String imageId) {
+        return committed.contains(imageId);
+    }
+
     private synchronized String nextTag() {
         String tag = network + "." + (tags.size() + 1);
-        tags.add(REPOSITORY + ":" + tag);
+        tags.add(0, REPOSITORY + ":" + tag);
         return tag;
     }
 

@@ -118,6 +118,26 @@ public interface Guests {
         throw new UnsupportedOperationException("this cluster cannot replace a container");
     }
 
+    /**
+     * Saves the files of all guests and neighbours, with their owners and modes: those in volumes, on fault-injecting disks, and in the
+     * containers themselves. The copies are removed with the cluster. A neighbour that runs, such as a collector of Faultline's, is left
+     * out with its volumes.
+     *
+     * @throws dev.faultline.harness.cluster.ProviderException in one line if a guest runs, or the files cannot be copied
+     */
+    default SavedData saveData() {
+        throw new UnsupportedOperationException("this cluster cannot save the data of its containers");
+    }
+
+    /** The files that the containers had at one moment. */
+    interface SavedData {
+        /**
+         * Gives the containers those files again, as often as needed. None of them may run, and none is started. One that has run since
+         * is replaced by a copy of its saved self, which has a new ID.
+         */
+        void restore();
+    }
+
     /** The guest's main process; empty if the guest is not running. */
     Optional<Running> running(Node node);
 
