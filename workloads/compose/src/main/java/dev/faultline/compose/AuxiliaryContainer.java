@@ -10,6 +10,7 @@ import dev.faultline.harness.cluster.HostSettings;
 import dev.faultline.harness.cluster.container.NamedImage;
 import dev.faultline.harness.cluster.docker.Neighbour;
 import dev.faultline.harness.drill.assertions.AssertionOutputContainer;
+import dev.faultline.harness.system.capability.HasAuxiliaryServices.Auxiliary;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -40,6 +41,10 @@ record AuxiliaryContainer(Service service, String project, int replica, Optional
     @Override
     public HostSettings host() {
         return ServicePlacement.host(project, service, replica);
+    }
+
+    Auxiliary described() {
+        return new Auxiliary(service.name(), name(), this::image, host(), service.ports());
     }
 
     @Override

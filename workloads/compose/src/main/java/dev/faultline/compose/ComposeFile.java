@@ -5,6 +5,7 @@ import dev.faultline.compose.service.DependsOnCondition;
 import dev.faultline.compose.service.EnvExample;
 import dev.faultline.compose.service.PrivateVariables;
 import dev.faultline.compose.service.Service;
+import dev.faultline.compose.service.ServiceImage;
 import dev.faultline.compose.service.SharedNetwork;
 import dev.faultline.compose.service.StackImages;
 import dev.faultline.compose.service.Volumes;
@@ -207,28 +208,35 @@ record ComposeFile(
     }
 
     static Map<String, Service> services(Setting top, Project project) {
-        Setting all = top.need("services");
+        List<Setting> taking = enabled(top, project);
+        return services(top, taking, new Volumes(top, taking), new StackImages());
+    }
+
+    /** The services that the profiles enable. */
+    static List<Setting> enabled(Setting top, Project project) {
         Set<String> profiles = Stream.of(
                         project.variables().getOrDefault("COMPOSE_PROFILES", "").split(","))
                 .map(String::strip)
                 .collect(Collectors.toSet());
-        List<Setting> taking = all.entries().stream()
+        return top.need("services").entries().stream()
                 .filter(service -> service.get("profiles", Setting::texts)
                         .map(wanted -> wanted.isEmpty()
                                 || profiles.contains("*")
                                 || wanted.stream().anyMatch(profiles::contains))
                         .orElse(true))
                 .toList();
-        Volumes volumes = new Volumes(top, taking);
+    }
+
+    private static Map<String, Service> services(
+            Setting top, List<Setting> taking, Volumes volumes, StackImages images) {
         ConfigsAndSecrets given = new ConfigsAndSecrets(top);
         SharedNetwork network = new SharedNetwork(top, taking);
         Map<String, Service> services = new LinkedHashMap<>();
         Set<String> present = taking.stream().map(Setting::name).collect(Collectors.toSet());
-        StackImages images = new StackImages();
         taking.forEach(
                 service -> services.put(service.name(), Service.of(service, images, volumes, given, network, present)));
         if (services.isEmpty()) {
-            throw all.wrong("defines no services");
+            throw top.need("services").wrong("defines no services");
         }
         Map<String, Integer> depths = new HashMap<>();
         services.values().forEach(service -> requireOrder(service, services, new ArrayList<>(), depths));
@@ -264,6 +272,33 @@ record ComposeFile(
         }
         depths.put(service.name(), depth);
         return depth;
+    }
+
+    /** Another version of this file. It shares the images that both get in the same way, and collects the same services' assertions. */
+    ComposeFile version(Setting document, Volumes volumes) {
+        StackImages images = services.values().iterator().next().image().stack().ofAnotherVersion();
+        Map<String, Service> its = services(document, enabled(document, project), volumes, images);
+        return new ComposeFile(project, document, its, missing, referenced)
+                .withAssertionsIn(services.values().stream()
+                        .filter(Service::asserts)
+                        .map(Service::name)
+                        .toList());
+    }
+
+    /** Builds and pulls images as the file says, and returns their names. */
+    List<String> makeImages() {
+        List<ServiceImage> made = services.values().stream()
+                .filter(service -> service.replicas() > 0)
+                .map(Service::image)
+                .map(ServiceImage::source)
+                .filter(ServiceImage::isMade)
+                .toList();
+        made.forEach(ServiceImage::ready);
+        return made.stream().map(ServiceImage::name).distinct().toList();
+    }
+
+    ComposeFile withoutUpgrade() {
+        return new ComposeFile(project, UpgradeSetting.removeFrom(top), services, missing, referenced);
     }
 
     ComposeFile withAssertionsIn(List<String> names) {

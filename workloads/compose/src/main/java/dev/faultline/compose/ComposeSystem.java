@@ -16,6 +16,7 @@ import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.drill.assertions.AssertionSettings;
 import dev.faultline.harness.image.BackupCommands;
+import dev.faultline.harness.image.Check;
 import dev.faultline.harness.image.Systems;
 import dev.faultline.harness.option.Option;
 import dev.faultline.harness.secret.Secrets;
@@ -28,6 +29,7 @@ import dev.faultline.harness.system.capability.PullsImages;
 import dev.faultline.harness.system.capability.RunsSideBySide;
 import dev.faultline.harness.system.capability.RunsUserImages;
 import dev.faultline.harness.system.check.HasChecks;
+import dev.faultline.harness.system.version.HasTwoVersions;
 import dev.faultline.harness.tls.certificate.HasCertificates;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -95,14 +97,18 @@ public final class ComposeSystem {
                 .get(ComposeFile.SECTION)
                 .flatMap(section ->
                         AssertionsSetting.of(section, written.services().keySet()));
+        Optional<OtherVersion> other = OtherVersion.of(written, sources, environment);
         ComposeFile file = assertions
                 .map(given -> written.withAssertionsIn(given.services()))
-                .orElse(written);
-        SecretFinder secrets = SecretFinder.of(file, sources);
+                .orElse(written)
+                .withoutUpgrade();
+        SecretFinder secrets = SecretFinder.of(file, sources, other);
         DotEnv.requirePrivateVariables(file, secrets.asWritten());
+        other.ifPresent(version -> DotEnv.requirePrivateVariables(version.file(), version.written()));
         DeclaredChecks.requireOwnVariables(file.top(), secrets.asWritten(), file.missing());
         FaultlineSection settings = FaultlineSection.of(file, secrets);
         OutsideSetting.require(settings.outside(), file.services().values());
+        other.ifPresent(version -> VersionCheck.require(version, file, settings));
         settings.groups()
                 .forEach(group -> group.at()
                         .get("leader")
@@ -113,38 +119,53 @@ public final class ComposeSystem {
         if (settings.client().offered() instanceof TakesOperations) {
             environment.forEach(Secrets::addSetting); // a client program inherits all of it, and may print it
         }
-        ServicePlacement places = placement(file, settings, reachable);
+        ServicePlacement places =
+                new ServicePlacement(file.project().name(), settings.nodes(), ports(settings, reachable));
         Optional<CertificateInstaller> certificates =
                 settings.certificates().map(given -> new CertificateInstaller(given, places));
-        PostStartSetup startup = new PostStartSetup(file, settings, placement(file, settings, awaited), certificates);
-        Function<Node, Guest> guests = node -> new ServiceContainer(places.on(node), node, certificates);
-        Systems systems = builder(file.project().name(), settings, guests)
+        Map<String, Ports> checked = ports(settings, awaited);
+        StackVersions versions = new StackVersions(
+                file, sources, other, settings, version -> StackStarter.of(version, settings, checked, certificates));
+        VersionedStart startup = new VersionedStart(versions);
+        Systems systems = builder(file.project().name(), settings, versions::on)
+                .options(Stream.concat(settings.options().stream(), Stream.of(StackVersions.OPTION))
+                        .toArray(Option[]::new))
+                .client(HasTwoVersions.class, versions)
                 .members(places::member)
                 .nodes(places.range())
                 .hosts(places::host)
-                .images(startup.order()::images)
+                .images(file::makeImages)
                 .client(
                         PullsImages.class,
                         progress -> ServiceImage.pullMissing(file.services().values(), progress))
                 .client(HasAuxiliaryServices.class, () -> auxiliaryContainers(file, settings))
-                .before(startup.order())
-                .check(startup.check())
+                .before(startup)
+                .check(Check.explaining(startup))
                 .once(startup)
-                .origin(new Origin(
-                        sources.word(),
-                        ResolvedYamlWriter.of(secrets.masked()),
-                        variables,
-                        MonitoringSetting.of(file.top().need(ComposeFile.SECTION)),
-                        PortableFileRewriter.of(file, sources, secrets, variables)
-                                .asFile(),
-                        auxiliaries(file, settings)));
+                .origin(origin(file, sources, settings, secrets, variables));
         assertions.ifPresent(given -> systems.client(AssertionSettings.Source.class, () -> given));
         if (!secrets.runsLocalPrograms()) {
             systems.client(RunsSideBySide.class, new RunsSideBySide() {});
         }
         certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
         backup(file, settings).ifPresent(systems::backup);
-        return new Described(systems.build(), file.missing());
+        return new Described(
+                systems.build(), other.map(OtherVersion::file).orElse(file).missing());
+    }
+
+    private static Origin origin(
+            ComposeFile file,
+            SourceFiles sources,
+            FaultlineSection settings,
+            SecretFinder secrets,
+            RecordedVariables variables) {
+        return new Origin(
+                sources.word(),
+                ResolvedYamlWriter.of(secrets.masked()),
+                variables,
+                MonitoringSetting.of(file.top().need(ComposeFile.SECTION)),
+                PortableFileRewriter.of(file, sources, secrets, variables).asFile(),
+                auxiliaries(file, settings));
     }
 
     /** The services that are neither nodes nor setup steps. */
@@ -170,20 +191,16 @@ public final class ComposeSystem {
         return file.services().values().stream()
                 .filter(service -> names.contains(service.name()))
                 .flatMap(service -> IntStream.rangeClosed(1, service.replicas())
-                        .mapToObj(replica -> new Auxiliary(
-                                service.name(),
-                                ServicePlacement.container(service, replica),
-                                service.image()::ready,
-                                ServicePlacement.host(file.project().name(), service, replica),
-                                service.ports())))
+                        .mapToObj(replica -> new AuxiliaryContainer(
+                                        service, file.project().name(), replica, Optional.empty())
+                                .described()))
                 .toList();
     }
 
-    private static ServicePlacement placement(
-            ComposeFile file, FaultlineSection settings, BiFunction<String, Ports, Ports> change) {
+    private static Map<String, Ports> ports(FaultlineSection settings, BiFunction<String, Ports, Ports> change) {
         Map<String, Ports> ports = new LinkedHashMap<>(settings.ports());
         ports.replaceAll(change);
-        return new ServicePlacement(file.project().name(), settings.nodes(), ports);
+        return ports;
     }
 
     /** A builder with those settings of the section that do not depend on what runs the containers. */

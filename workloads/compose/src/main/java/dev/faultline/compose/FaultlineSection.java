@@ -30,10 +30,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -83,6 +85,7 @@ record FaultlineSection(
             DeclaredChecks.CHECKS,
             DeclaredChecks.LOAD,
             BackupSetting.KEY,
+            UpgradeSetting.KEY,
             "data",
             "quorum",
             "standbys",
@@ -168,6 +171,36 @@ record FaultlineSection(
                 reader.read(section),
                 new EffectSources(section, reader, ports),
                 OutsideSetting.of(section));
+    }
+
+    /** These settings with the nodes and the setup steps of another version, which has the same nodes but may lack a step's service. */
+    FaultlineSection withServicesOf(ComposeFile version) {
+        UnaryOperator<Service> twin =
+                service -> Objects.requireNonNull(version.services().get(service.name()));
+        List<SetupStep> steps = once.stream()
+                .filter(step -> step.service().stream().map(Service::name).allMatch(version.services()::containsKey))
+                .map(step -> new SetupStep(
+                        step.command(),
+                        step.service().map(twin),
+                        step.among().stream().map(twin).toList(),
+                        step.early()))
+                .toList();
+        return new FaultlineSection(
+                nodes.stream().map(twin).toList(),
+                groups,
+                grouped,
+                entry,
+                ports,
+                client,
+                options,
+                steps,
+                limits,
+                certificates,
+                actions,
+                logs,
+                checks,
+                effects,
+                outside);
     }
 
     /** Checks {@code entry}, and returns the ports of the first service that clients connect to. */

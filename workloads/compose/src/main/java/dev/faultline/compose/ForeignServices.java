@@ -49,8 +49,12 @@ public final class ForeignServices {
     public static final String CLAIMS = SectionDraft.CLAIMS;
 
     /** These settings need containers that Faultline itself creates. */
-    private static final List<String> UNSUPPORTED =
-            List.of(CertificateSettings.KEY, BackupSetting.KEY, MonitoringSetting.KEY, AssertionsSetting.KEY);
+    private static final List<String> UNSUPPORTED = List.of(
+            CertificateSettings.KEY,
+            BackupSetting.KEY,
+            UpgradeSetting.KEY,
+            MonitoringSetting.KEY,
+            AssertionsSetting.KEY);
 
     private final ComposeFile file;
     private final SecretFinder secrets;

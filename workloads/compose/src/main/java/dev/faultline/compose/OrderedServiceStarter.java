@@ -2,7 +2,6 @@ package dev.faultline.compose;
 
 import dev.faultline.compose.service.DependsOnCondition;
 import dev.faultline.compose.service.Service;
-import dev.faultline.compose.service.ServiceImage;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
@@ -63,18 +62,6 @@ final class OrderedServiceStarter implements Before {
         this.places = places;
         this.readiness = readiness;
         this.conditions = conditions;
-    }
-
-    /** Builds and pulls images as the file says, and returns their names. */
-    List<String> images() {
-        List<ServiceImage> made = file.services().values().stream()
-                .filter(service -> service.replicas() > 0)
-                .map(Service::image)
-                .map(ServiceImage::source)
-                .filter(ServiceImage::isMade)
-                .toList();
-        made.forEach(ServiceImage::ready);
-        return made.stream().map(ServiceImage::name).distinct().toList();
     }
 
     @Override

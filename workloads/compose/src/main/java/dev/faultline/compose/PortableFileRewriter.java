@@ -55,18 +55,27 @@ final class PortableFileRewriter {
                 .filter(name -> !name.startsWith("COMPOSE_"))
                 .forEach(portable::addVariable);
         Set<String> hidden = Set.copyOf(portable.secretNames);
-        Setting top = file.top()
-                .without("name")
-                .withDefault("name", file.project().name())
-                .changed(part ->
-                        part.name().equals("services") ? part.changed(PortableFileRewriter::withContext) : part);
-        String text = ResolvedYamlWriter.withVariables(secrets.masked(top, hidden, portable::rewritten));
+        String text = ResolvedYamlWriter.withVariables(secrets.masked(
+                PortableFileRewriter::explicit,
+                hidden,
+                version -> (value, masked) -> portable.rewritten(version, value, masked)));
         return new ComposeInputs(
                 portable.directory.toString(),
                 text,
                 List.copyOf(portable.secretNames),
                 List.copyOf(portable.paths),
-                sources.paths().stream().map(portable::relative).toList());
+                sources.followedBy(secrets.overrides()).paths().stream()
+                        .map(portable::relative)
+                        .toList());
+    }
+
+    /** The document with the defaults that depend on its directory. */
+    private static Setting explicit(ComposeFile version) {
+        return version.top()
+                .without("name")
+                .withDefault("name", version.project().name())
+                .changed(part ->
+                        part.name().equals("services") ? part.changed(PortableFileRewriter::withContext) : part);
     }
 
     private void addVariable(String name) {
@@ -84,9 +93,9 @@ final class PortableFileRewriter {
                         part.name().equals("build") && part.hasEntries() ? part.withDefault("context", ".") : part);
     }
 
-    private String rewritten(SecretCandidate value, String masked) {
+    private String rewritten(ComposeFile version, SecretCandidate value, String masked) {
         String text = value.setting().text();
-        return masked.equals(text) ? escaped(withRelativePaths(value)) : withVariables(value, masked);
+        return masked.equals(text) ? escaped(withRelativePaths(version, value)) : withVariables(value, masked);
     }
 
     private static String escaped(String text) {
@@ -131,11 +140,11 @@ final class PortableFileRewriter {
                 : "";
     }
 
-    private String withRelativePaths(SecretCandidate value) {
+    private String withRelativePaths(ComposeFile version, SecretCandidate value) {
         String key = String.join("/", value.path());
         String text = value.setting().text();
         if (key.startsWith("services/")
-                && !file.services().containsKey(value.path().get(1))) {
+                && !version.services().containsKey(value.path().get(1))) {
             return text;
         }
         if (key.matches("services/[^/]+/volumes/") && text.matches("[./~].*:.*")) {
@@ -145,7 +154,8 @@ final class PortableFileRewriter {
         if (key.matches("services/[^/]+/security_opt/") && text.matches("seccomp[=:].*")) {
             return "seccomp=" + moved(value, text.substring("seccomp=".length()));
         }
-        if (PATH.matcher(key).matches() || (key.matches("services/[^/]+/volumes//(source|src)") && !isVolume(text))) {
+        if (PATH.matcher(key).matches()
+                || (key.matches("services/[^/]+/volumes//(source|src)") && !isVolume(version, text))) {
             return moved(value, text);
         }
         if (!key.startsWith(ComposeFile.SECTION + "/")) {
@@ -155,8 +165,8 @@ final class PortableFileRewriter {
         return WORD.matcher(text).replaceAll(word -> Matcher.quoteReplacement(inCommand(value, word.group())));
     }
 
-    private boolean isVolume(String name) {
-        return file.top().get("volumes").filter(Setting::hasEntries).stream()
+    private static boolean isVolume(ComposeFile version, String name) {
+        return version.top().get("volumes").filter(Setting::hasEntries).stream()
                 .flatMap(all -> all.entries().stream())
                 .anyMatch(volume -> volume.name().equals(name));
     }

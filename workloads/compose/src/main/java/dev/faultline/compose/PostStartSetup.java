@@ -2,7 +2,6 @@ package dev.faultline.compose;
 
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
-import dev.faultline.harness.image.Check;
 import dev.faultline.harness.image.Once;
 import dev.faultline.harness.option.Options;
 import java.util.Collections;
@@ -46,11 +45,12 @@ final class PostStartSetup implements Once {
         return order;
     }
 
-    Check check() {
-        return Check.explaining(this::poll);
+    ReadinessCheck readiness() {
+        return readiness;
     }
 
-    private Optional<String> poll(Node node) throws Exception {
+    /** Checks the node's readiness, and starts what is due. */
+    Optional<String> poll(Node node) throws Exception {
         Cluster cluster = readiness.cluster(node);
         Optional<String> failure = readiness.failure(node);
         Progress setup = progress(cluster);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class SecretFinder {
 
     private final ComposeFile file;
     private final Optional<Setting> written;
+    private final Optional<OtherVersion> other;
     private final PrivateValueFinder privateValues;
     private final Set<Secret> secrets = new HashSet<>();
     private final Set<String> givenToServices = new HashSet<>();
@@ -51,44 +53,52 @@ final class SecretFinder {
      */
     private final Set<String> names = new HashSet<>();
 
-    private SecretFinder(ComposeFile file, Optional<Setting> written) {
+    private SecretFinder(ComposeFile file, Optional<Setting> written, Optional<OtherVersion> other) {
         this.file = file;
         this.written = written;
-        this.privateValues = new PrivateValueFinder(file.top(), written);
+        this.other = other;
+        this.privateValues = new PrivateValueFinder(
+                file.top(), written, other.map(version -> version.file().top()));
     }
 
     static SecretFinder of(ComposeFile file, SourceFiles sources) {
-        return of(file, written(file, sources));
+        return of(file, sources, Optional.empty());
+    }
+
+    /** Where the file's structure depends on a variable, secrets are found by their names and values alone. */
+    static SecretFinder of(ComposeFile file, SourceFiles sources, Optional<OtherVersion> other) {
+        return new SecretFinder(file, sources.unfilled(file.project()).map(UpgradeSetting::removeFrom), other)
+                .searchAll();
     }
 
     /** @param written the file before its variables were filled in, if that is known */
     static SecretFinder of(ComposeFile file, Optional<Setting> written) {
-        SecretFinder found = new SecretFinder(file, written);
-        found.privateValues.addAll(file.services().values(), file.referenced());
-        found.names.add(file.project().name());
-        for (Service service : file.services().values()) {
-            found.names.add(service.name());
-            service.at()
-                    .get("image", Setting::text)
-                    .ifPresent(image -> found.names.addAll(List.of(image.split("[/:@]"))));
-        }
-        SecretCandidate.map(without(file.top(), DeclaredTest.KEY::equals), found.written, found::search);
-        file.services()
-                .values()
-                .forEach(service -> Environment.variables(service.at()).forEach(found::inContainer));
-        file.top().get("secrets").filter(Setting::hasEntries).map(Setting::entries).orElse(List.of()).stream()
-                .filter(Setting::hasEntries)
-                .forEach(found::declared);
-        return found;
+        return new SecretFinder(file, written, Optional.empty()).searchAll();
     }
 
-    /** Empty where the file's structure depends on a variable. Secrets are then found by their names and values alone. */
-    private static Optional<Setting> written(ComposeFile file, SourceFiles sources) {
-        try {
-            return Optional.of(sources.read(file.project(), new YamlLoader(any -> text -> text)));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
+    private SecretFinder searchAll() {
+        List<ComposeFile> versions = Stream.concat(
+                        Stream.of(file), other.stream().map(OtherVersion::file))
+                .toList();
+        List<Service> services = versions.stream()
+                .flatMap(version -> version.services().values().stream())
+                .toList();
+        privateValues.addAll(services, file.referenced());
+        names.add(file.project().name());
+        for (Service service : services) {
+            names.add(service.name());
+            service.at().get("image", Setting::text).ifPresent(image -> names.addAll(List.of(image.split("[/:@]"))));
         }
+        SecretCandidate.map(without(file.top(), DeclaredTest.KEY::equals), written, this::search);
+        other.ifPresent(version -> SecretCandidate.map(
+                version.file().top().without(ComposeFile.SECTION), version.written(), this::search));
+        services.forEach(service -> Environment.variables(service.at()).forEach(this::inContainer));
+        versions.stream()
+                .flatMap(version -> version.top().get("secrets").filter(Setting::hasEntries).stream())
+                .flatMap(all -> all.entries().stream())
+                .filter(Setting::hasEntries)
+                .forEach(this::declared);
+        return this;
     }
 
     private String search(SecretCandidate scalar) {
@@ -104,7 +114,7 @@ final class SecretFinder {
         for (String name : scalar.variables()) {
             // Substitute a marker to see whether the variable becomes part of a secret. Its real value could match by
             // chance.
-            String marked = scalar.with(other -> other.equals(name) ? MARKER : known.get(other));
+            String marked = scalar.with(each -> each.equals(name) ? MARKER : known.get(each));
             if (scalar.secretsIn(marked).stream()
                     .anyMatch(found -> found.secret().value().contains(MARKER))) {
                 variable(name, known.getOrDefault(name, ""));
@@ -230,19 +240,45 @@ final class SecretFinder {
     /** The file as plain lists and maps, with its secrets masked. */
     @Nullable
     Object masked() {
-        return masked(file.top(), Set.of(), (scalar, masked) -> masked);
+        return masked(ComposeFile::top, Set.of(), version -> (scalar, masked) -> masked);
     }
 
     /**
+     * The same with the other version in its setting, if there is one.
+     *
+     * @param document returns the document of a version
      * @param hidden further variables whose values are masked
-     * @param change gets each text and its masked form, and returns what the result has in its place
+     * @param change for a version, gets each text and its masked form, and returns what the result has in its place
      */
     @Nullable
-    Object masked(Setting top, Set<String> hidden, BiFunction<SecretCandidate, String, String> change) {
+    Object masked(
+            Function<ComposeFile, Setting> document,
+            Set<String> hidden,
+            Function<ComposeFile, BiFunction<SecretCandidate, String, String>> change) {
+        Object own = masked(document.apply(file), written, hidden, change.apply(file));
+        if (other.isEmpty()) {
+            return own;
+        }
+        OtherVersion version = other.get();
+        Setting top =
+                document.apply(version.file()).without(ComposeFile.SECTION).without("name");
+        return version.setting().addTo(own, masked(top, version.written(), hidden, change.apply(version.file())));
+    }
+
+    /** The files that describe the other version. */
+    List<Path> overrides() {
+        return other.map(OtherVersion::overrides).orElse(List.of());
+    }
+
+    private @Nullable Object masked(
+            Setting top,
+            Optional<Setting> unfilled,
+            Set<String> hidden,
+            BiFunction<SecretCandidate, String, String> change) {
         // Only a test that runs shows which of its variables are secrets. Extension fields may hold parts of other
         // tests.
         Setting system = without(top, key -> key.equals(DeclaredTest.KEY) || key.startsWith("x-"));
-        return SecretCandidate.map(system, written, scalar -> {
+        return SecretCandidate.map(system, unfilled, scalar -> {
             Map<String, String> known = scalar.setting().project().variables();
             String text = scalar.with(name -> {
                 String value = known.get(name);

@@ -63,7 +63,7 @@ final class ServicePlacement {
     }
 
     /** The node's replica number within its service, from 1. */
-    private int replica(String node) {
+    int replica(String node) {
         String service = on(node).name();
         return (int) IntStream.rangeClosed(1, number(node))
                 .filter(number -> on("n" + number).name().equals(service))
@@ -90,6 +90,10 @@ final class ServicePlacement {
 
     /** A name that no other container has. */
     static String container(Service service, int replica) {
-        return replica == 1 ? service.name() : service.name() + "-" + replica;
+        return container(service.name(), replica);
+    }
+
+    static String container(String service, int replica) {
+        return replica == 1 ? service : service + "-" + replica;
     }
 }

@@ -115,6 +115,25 @@ record SourceFiles(String word, List<Path> paths, List<String> names, Path start
         return new SourceFiles(word, others, others.stream().map(this::named).toList(), start);
     }
 
+    /** These files, and then further ones that override them. */
+    SourceFiles followedBy(List<Path> overrides) {
+        return new SourceFiles(
+                word,
+                Stream.concat(paths.stream(), overrides.stream()).toList(),
+                Stream.concat(names.stream(), overrides.stream().map(this::named))
+                        .toList(),
+                start);
+    }
+
+    /** The merged files with their variables left in place; empty where their structure depends on a variable. */
+    Optional<Setting> unfilled(Project project) {
+        try {
+            return Optional.of(read(project, new YamlLoader(any -> text -> text)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
     /** The directory to which paths in the files are relative. */
     Path folder() {
         return folder(paths.get(0));

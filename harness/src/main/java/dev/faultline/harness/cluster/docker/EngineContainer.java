@@ -12,6 +12,7 @@ import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -124,6 +125,19 @@ public final class EngineContainer {
             return List.of("its log cannot be read: " + e.getMessage());
         }
         return output.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    /** Copies a file from another container to the same absolute path, with its owner and mode. */
+    public void copyFrom(EngineContainer other, String path) {
+        try (InputStream archive =
+                client.copyArchiveFromContainerCmd(other.id, path).exec()) {
+            client.copyArchiveToContainerCmd(id)
+                    .withTarInputStream(archive)
+                    .withRemotePath(path.substring(0, path.lastIndexOf('/') + 1))
+                    .exec();
+        } catch (DockerException | IOException e) {
+            throw new ProviderException(path + " cannot be copied to the new container: " + e.getMessage(), e);
+        }
     }
 
     private InspectContainerResponse inspect() {

@@ -12,6 +12,7 @@ import dev.faultline.harness.system.MountsFileSystems;
 import dev.faultline.harness.system.capability.DeclaresOutside;
 import dev.faultline.harness.system.capability.PullsImages;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,10 +30,16 @@ public record ClusterStage(RunContext run) {
             run.provider.requireAddresses(test.system().name());
         }
         long began = run.clock.nanos();
-        if (test.system() instanceof PullsImages system && run.provider.offers(Capability.LOCAL_CONTAINERS)) {
-            system.pullImages(line -> run.progress.step("pull", line, run.millisSince(began)));
+        Consumer<String> pulls = line -> run.progress.step("pull", line, run.millisSince(began));
+        boolean upgrades = OldVersionStart.isNeeded(test);
+        if (!upgrades
+                && test.system() instanceof PullsImages system
+                && run.provider.offers(Capability.LOCAL_CONTAINERS)) {
+            system.pullImages(pulls);
         }
-        List<String> images = test.system().makeImages();
+        List<String> images = upgrades
+                ? OldVersionStart.makeImages(test, pulls)
+                : test.system().makeImages();
         if (!images.isEmpty()) {
             run.progress.step("images", String.join(" ", images), run.millisSince(began));
         }

@@ -111,9 +111,12 @@ public final class ParticipantFactory {
         return all;
     }
 
-    /** The participants that change or follow the clients' operations. */
+    /** The participants that choose the first version, or change or follow the clients' operations. */
     private static List<RunParticipant> ofOperations(RunContext run) {
         List<RunParticipant> all = new ArrayList<>();
+        if (OldVersionStart.isNeeded(run.test)) {
+            all.add(new OldVersionStart(run));
+        }
         KeptCluster kept = run.kept;
         if (kept != null) {
             all.add(kept.participant(run.test, run.folder));

@@ -1,6 +1,7 @@
 package dev.faultline.harness.system.version;
 
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.system.capability.HasAuxiliaryServices.Auxiliary;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -38,4 +39,10 @@ public interface DeployedContainer {
 
     /** The last lines that it has printed since its latest start. */
     List<String> lastLines();
+
+    /** Inspects the present container; empty if there is none. */
+    Optional<ContainerProof> proof();
+
+    /** What a host for it needs to know, from the newest version that has it; empty for a node. */
+    Optional<Auxiliary> auxiliary();
 }

@@ -1,6 +1,7 @@
 package dev.faultline.harness.system.version;
 
 import java.util.List;
+import java.util.Set;
 
 /** The services of one cluster, each of which can run in either version. */
 public interface Deployment {
@@ -10,11 +11,16 @@ public interface Deployment {
     /** A short name for messages, such as {@code shop:2.0}, or the override file if no image differs. */
     String nameOf(StackVersion version);
 
+    /** The versions of its containers so far, with the times of the clock that it began with. */
+    VersionTimeline timeline();
+
     /**
      * A service of either version.
      *
      * @param isJob whether it runs once and exits, as a migration does
      * @param isChanged whether the versions differ in it, or only one of them has it
+     * @param dependsOn the services that it waits for in either version
      */
-    record Service(String name, boolean isJob, boolean isChanged, List<DeployedContainer> containers) {}
+    record Service(
+            String name, boolean isJob, boolean isChanged, Set<String> dependsOn, List<DeployedContainer> containers) {}
 }

@@ -34,6 +34,10 @@ public final class PrivateValueFinder {
     private static final Pattern REFERENCE = Pattern.compile("\\$[{(A-Z]|\\{\\{");
 
     private final Setting top;
+
+    /** The file, and its other version if it has one. */
+    private final List<Setting> versions;
+
     private final PlainWords words;
 
     /** The private parts that have not been added to the secrets yet, by the names of their placeholders. */
@@ -41,8 +45,16 @@ public final class PrivateValueFinder {
 
     /** @param written the file before its variables were filled in, if that is known */
     public PrivateValueFinder(Setting top, Optional<Setting> written) {
+        this(top, written, Optional.empty());
+    }
+
+    /** @param other another version of the file, with the same section */
+    public PrivateValueFinder(Setting top, Optional<Setting> written, Optional<Setting> other) {
         this.top = top;
-        this.words = new PlainWords(PublicNames.of(top, written));
+        this.versions = Stream.concat(Stream.of(top), other.stream()).toList();
+        this.words = new PlainWords(versions.stream()
+                .flatMap(version -> PublicNames.of(version, written).stream())
+                .toList());
     }
 
     /**
@@ -61,7 +73,9 @@ public final class PrivateValueFinder {
                     .forEach(point -> mounted.add(point.path()));
         }
         for (String kind : List.of("services", "volumes", "networks", "configs", "secrets")) {
-            for (Setting named : PublicNames.entries(top.get(kind))) {
+            for (Setting named : versions.stream()
+                    .flatMap(version -> PublicNames.entries(version.get(kind)).stream())
+                    .toList()) {
                 PublicNames.entries(Optional.of(named)).forEach(key -> search(named.name() + "." + key.name(), key));
                 PublicNames.child(named, "file").filter(Setting::isText).ifPresent(file -> mounted.add(file.path()));
             }

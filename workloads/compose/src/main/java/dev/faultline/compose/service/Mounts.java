@@ -15,6 +15,7 @@ import dev.faultline.harness.cluster.docker.Guests;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,6 +155,45 @@ public final class Mounts {
                 (client, container, target) ->
                         BindMountCopier.put(client, container, source, target, Optional.empty()));
         return bind(source, requireNonNull(mount.getTarget()), true).withSource(path);
+    }
+
+    /** Whether both mount the same things at the same targets. Files that are not written to count by their content. */
+    boolean isLike(Mounts other) {
+        Map<String, Path> others = other.files();
+        return shape().equals(other.shape())
+                && files().entrySet().stream()
+                        .allMatch(file ->
+                                FileContents.areEqual(file.getValue(), requireNonNull(others.get(file.getKey()))));
+    }
+
+    /** By target, what decides a mount apart from the content of its files. */
+    private Map<String, Object> shape() {
+        Map<String, Object> shape = new HashMap<>(tmpfs);
+        fixed.forEach(mount -> shape.put(
+                requireNonNull(mount.getTarget()),
+                mount.getType() == MountType.BIND ? "bind " + mount.getReadOnly() : mount));
+        inVolumes.forEach(point -> shape.put(point.target(), List.of(declared.name(point, ""), point.readOnly())));
+        copied.forEach((target, file) -> shape.put(target, file.access()));
+        return shape;
+    }
+
+    private Map<String, Path> files() {
+        Map<String, Path> files = new HashMap<>();
+        fixed.stream()
+                .filter(mount -> mount.getType() == MountType.BIND)
+                .forEach(mount ->
+                        files.put(requireNonNull(mount.getTarget()), Path.of(requireNonNull(mount.getSource()))));
+        copied.forEach((target, file) -> files.put(target, file.file()));
+        return files;
+    }
+
+    /** The targets at which both have the same writable file. Each container has a copy, which its successor must inherit. */
+    public List<String> writableFilesSharedWith(Mounts other) {
+        return copied.entrySet().stream()
+                .filter(file ->
+                        file.getValue().access().isEmpty() && file.getValue().equals(other.copied.get(file.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Copies what the container may write to. */

@@ -84,9 +84,7 @@ public final class ServiceImage {
         if (image.isEmpty() && build.isEmpty()) {
             throw service.wrong("needs image or build");
         }
-        String name = image.map(Setting::text)
-                .orElseGet(() ->
-                        ("faultline/" + service.project().name() + "-" + service.name()).toLowerCase(Locale.ROOT));
+        String name = image.map(Setting::text).orElseGet(() -> generatedName(service));
         Optional<String> platform = platform(service);
         String policy = service.get("pull_policy", given -> policy(given, build.isPresent()))
                 .orElse(build.isPresent() ? "build" : "missing");
@@ -135,6 +133,11 @@ public final class ServiceImage {
                 service.image().ready();
             }
         });
+    }
+
+    /** The name of the image of a service that has only a build. */
+    static String generatedName(Setting service) {
+        return ("faultline/" + service.project().name() + "-" + service.name()).toLowerCase(Locale.ROOT);
     }
 
     /** A name without the parts that Docker assumes. */
@@ -232,7 +235,17 @@ public final class ServiceImage {
         return !attempts.isEmpty();
     }
 
-    boolean isBuilt() {
+    /** Whether both are found, pulled or built in the same way and under the same name. */
+    public boolean isMadeLike(ServiceImage other) {
+        return StackImages.haveSameRecipe(this, other);
+    }
+
+    /** All images of its file. */
+    public StackImages stack() {
+        return stack;
+    }
+
+    public boolean isBuilt() {
         return attempts.stream().anyMatch(DockerImageCli::isBuild);
     }
 

@@ -31,7 +31,7 @@ public final class StackImages {
     private static final Duration PAUSE_MAX = TimeoutScaling.seconds(30);
 
     private final List<ServiceImage> images = new ArrayList<>();
-    private final Map<Recipe, String> ids = new HashMap<>();
+    private final Map<Recipe, String> ids;
 
     /** The images that wait for their bases. Dockerfiles may refer to each other's earlier builds. */
     private final Set<Recipe> inProgress = new HashSet<>();
@@ -43,11 +43,34 @@ public final class StackImages {
         }
     }
 
+    public StackImages() {
+        this(new HashMap<>());
+    }
+
+    private StackImages(Map<Recipe, String> ids) {
+        this.ids = ids;
+    }
+
+    /** The images of another version of the file. One that has the same recipe in both is made once, and so has one ID. */
+    public StackImages ofAnotherVersion() {
+        return new StackImages(ids);
+    }
+
+    static boolean haveSameRecipe(ServiceImage one, ServiceImage other) {
+        return new Recipe(one.source()).equals(new Recipe(other.source()));
+    }
+
     synchronized void add(ServiceImage image) {
         images.add(image);
     }
 
-    synchronized String id(ServiceImage image) {
+    String id(ServiceImage image) {
+        synchronized (ids) {
+            return resolve(image);
+        }
+    }
+
+    private String resolve(ServiceImage image) {
         ServiceImage source = sourceOf(image);
         Recipe recipe = new Recipe(source);
         String id = ids.get(recipe);

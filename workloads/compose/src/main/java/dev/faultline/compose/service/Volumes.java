@@ -18,14 +18,26 @@ import java.util.Set;
  */
 public final class Volumes {
     private final Setting top;
-    private final Map<String, Set<String>> users = new HashMap<>();
-    private final Set<String> written = new HashSet<>();
+    private final Map<String, Set<String>> users;
+    private final Set<String> written;
 
     /** The Docker names of the volumes that have received their copy. */
-    private final Set<String> filled = new HashSet<>();
+    private final Set<String> filled;
 
     public Volumes(Setting top, List<Setting> services) {
+        this(top, services, new HashMap<>(), new HashSet<>(), new HashSet<>());
+    }
+
+    private Volumes(
+            Setting top,
+            List<Setting> services,
+            Map<String, Set<String>> users,
+            Set<String> written,
+            Set<String> filled) {
         this.top = top;
+        this.users = users;
+        this.written = written;
+        this.filled = filled;
         for (Setting service : services) {
             for (Setting volume : service.get("volumes").map(Setting::items).orElse(List.of())) {
                 MountPoint point = mounted(volume);
@@ -35,6 +47,14 @@ public final class Volumes {
                 }
             }
         }
+    }
+
+    /**
+     * The volumes of another version. The services of both then count for each, so that a volume keeps its name during an upgrade.
+     * Call it before the services of either version are read.
+     */
+    public Volumes sharedWith(Setting otherTop, List<Setting> services) {
+        return new Volumes(otherTop, services, users, written, filled);
     }
 
     /** The identity of a volume: its name or its local path. */

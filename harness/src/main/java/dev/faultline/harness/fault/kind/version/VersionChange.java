@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /** The cluster changes to another version, one node at a time, on the data that it has. */
 public final class VersionChange implements FaultKind {
-    static final String NAME = "upgrade";
+    public static final String NAME = "upgrade";
 
     @Override
     public String name() {

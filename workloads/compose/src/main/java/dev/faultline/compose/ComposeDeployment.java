@@ -1,0 +1,66 @@
+package dev.faultline.compose;
+
+import dev.faultline.harness.cluster.Cluster;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.system.version.DeployedContainer;
+import dev.faultline.harness.system.version.Deployment;
+import dev.faultline.harness.system.version.StackVersion;
+import dev.faultline.harness.system.version.VersionTimeline;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The services of a Compose stack on one cluster. */
+record ComposeDeployment(Cluster cluster, ClusterVersions state) implements Deployment {
+
+    @Override
+    public List<Service> services() {
+        DeploymentOrder order = state.plan().order();
+        return order.services().stream()
+                .map(name -> new Service(
+                        name,
+                        order.isJob(name),
+                        state.isChanged(name),
+                        order.dependsOn(name),
+                        List.<DeployedContainer>copyOf(places(name))))
+                .toList();
+    }
+
+    /** Lists each container in the timeline with the old version. */
+    void begin() {
+        state.plan().order().services().forEach(name -> places(name).forEach(place -> place.record(StackVersion.OLD)));
+    }
+
+    private List<ContainerPlace> places(String service) {
+        List<Node> nodes = cluster.nodes().stream()
+                .filter(node -> Objects.requireNonNull(node.member()).service().equals(service))
+                .toList();
+        ServicePlacement placement = state.setupStarter().places();
+        if (!nodes.isEmpty()) {
+            return nodes.stream()
+                    .map(node -> new ContainerPlace(
+                            cluster, state, service, placement.replica(node.name()), Optional.of(node)))
+                    .toList();
+        }
+        int replicas = state.plan()
+                .versions()
+                .both(service)
+                .mapToInt(each -> each.replicas())
+                .max()
+                .orElse(0);
+        return IntStream.rangeClosed(1, replicas)
+                .mapToObj(replica -> new ContainerPlace(cluster, state, service, replica, Optional.empty()))
+                .toList();
+    }
+
+    @Override
+    public String nameOf(StackVersion version) {
+        return state.plan().nameOf(version);
+    }
+
+    @Override
+    public VersionTimeline timeline() {
+        return state.timeline();
+    }
+}
