@@ -1,5 +1,6 @@
 package dev.faultline.checkers.journey;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,14 +49,14 @@ public record ExpectedReply(Map<String, String> fields, Set<String> unstable) {
             return field.startsWith(JourneyReply.MENTIONS) || expected.contains(JourneyReply.FRESH);
         }
 
-        boolean isInBody() {
+        public boolean isInBody() {
             return !List.of(JourneyReply.STATUS, JourneyReply.LOCATION, JourneyReply.LOCATION_START)
                     .contains(field);
         }
     }
 
     /** Empty without any reply. */
-    static Optional<ExpectedReply> agreedBy(List<JourneyReply> replies) {
+    public static Optional<ExpectedReply> agreedBy(List<JourneyReply> replies) {
         List<Map<String, String>> samples =
                 replies.stream().map(JourneyReply::compared).toList();
         Map<String, String> agreed = new HashMap<>();
@@ -76,6 +77,14 @@ public record ExpectedReply(Map<String, String> fields, Set<String> unstable) {
         healthy.fields.keySet().forEach(field -> kept.putIfAbsent(field, ABSENT));
         kept.keySet().removeAll(ignored);
         return new ExpectedReply(kept, ignored);
+    }
+
+    /** The same, but these fields may have any value. */
+    public ExpectedReply ignoring(Collection<String> ignored) {
+        Map<String, String> kept = new HashMap<>(fields);
+        ignored.forEach(kept::remove);
+        return new ExpectedReply(
+                kept, Stream.concat(unstable.stream(), ignored.stream()).collect(Collectors.toSet()));
     }
 
     boolean matches(JourneyReply reply) {

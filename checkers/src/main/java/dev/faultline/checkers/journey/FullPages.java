@@ -20,7 +20,9 @@ public final class FullPages {
     private record Place(int step, String path) {}
 
     /** The most rows that a list has shown, and the healthy replays that saw so many. */
-    private record Longest(int rows, Set<Integer> replays) {}
+    private record Longest(int rows, Set<Integer> replays) {
+        static final Longest NONE = new Longest(0, Set.of());
+    }
 
     private final JourneyOutline outline;
     private final Map<Place, Longest> longest = new HashMap<>();
@@ -47,7 +49,7 @@ public final class FullPages {
     }
 
     private Longest longestOf(Exchange exchange, SharedList list) {
-        return longest.getOrDefault(placeOf(exchange, list), new Longest(0, Set.of()));
+        return longest.getOrDefault(placeOf(exchange, list), Longest.NONE);
     }
 
     /** Whether a list of this reply has the length at which healthy replays have stopped making it longer. */
@@ -63,6 +65,22 @@ public final class FullPages {
         return exchange.reply().lists().stream()
                 .filter(list -> !exchange.alone())
                 .filter(list -> !list.hasOlderRows() || list.rows() >= longestOf(exchange, list).rows)
+                .toList();
+    }
+
+    /**
+     * The differences of a reply that no full page explains. Ask once later replays have had the chance to make its lists longer. Older
+     * rows are no sign of room here, because a deployment may have lost them all.
+     */
+    public List<ExpectedReply.Difference> unexplained(
+            int position, JourneyReply reply, List<ExpectedReply.Difference> differences) {
+        int step = outline.at(position).number();
+        List<SharedList> hiding = reply.lists().stream()
+                .filter(list -> list.rows() >= longest.getOrDefault(new Place(step, list.path()), Longest.NONE).rows)
+                .filter(list -> differences.stream().anyMatch(one -> list.has(one.field()) && one.isLoss()))
+                .toList();
+        return differences.stream()
+                .filter(one -> hiding.stream().noneMatch(list -> list.has(one.field())))
                 .toList();
     }
 

@@ -53,7 +53,9 @@ public record JourneyRequest(
         /** It sends the writes of a pair in sequence, and then the reads. */
         SERIAL,
         /** It holds one write of a pair while the other runs, and then sends the reads. */
-        RACE
+        RACE,
+        /** It runs during a deployment, or across one. */
+        DEPLOYMENT
     }
 
     /** Why a step is sent. Only the replies of the first two purposes are compared with those of healthy replays. */

@@ -32,6 +32,7 @@ import dev.faultline.harness.search.crashimages.CrashImageDrill;
 import dev.faultline.harness.search.crashpoints.CatchUpSearch;
 import dev.faultline.harness.search.crashpoints.CrashPointSearch;
 import dev.faultline.harness.search.crashpoints.TrialSearch;
+import dev.faultline.harness.search.deploy.DeploymentSetup;
 import dev.faultline.harness.search.frame.SearchContext;
 import dev.faultline.harness.settings.Setting;
 import dev.faultline.harness.settings.Test;
@@ -149,6 +150,14 @@ public final class ParticipantFactory {
                     run.clock);
             run.search = calls;
             return Optional.of(calls);
+        }
+        if (run.searchesDeployment() || run.searchesMigration()) {
+            // Neither a copy of a write nor a check may meet a stack that is being restored.
+            run.retries.withoutCopies();
+            checks.withoutPolling();
+            DeploymentSetup deployment = new DeploymentSetup(test, run.folder, run.clock);
+            run.search = deployment;
+            return Optional.of(deployment);
         }
         if (test.settings().get(Setting.TRAP).forceCatchUps()) {
             ReplicaLinks links = new ReplicaLinks(run.clock);

@@ -21,6 +21,7 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.relay.CallLink;
 import dev.faultline.harness.search.callpoints.DataProblem.Kind;
+import dev.faultline.harness.search.journey.JourneyEffectReader;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.settings.InitialNodeNames;
 import dev.faultline.harness.store.CheckResultRecord.Outcome;

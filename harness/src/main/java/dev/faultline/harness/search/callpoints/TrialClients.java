@@ -10,6 +10,7 @@ import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Operation;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.search.frame.DrawnOperations;
 import dev.faultline.harness.search.frame.OnDemandOperations;
 import dev.faultline.harness.search.frame.OnDemandOperations.Request;
 import dev.faultline.harness.search.frame.SearchEnded;

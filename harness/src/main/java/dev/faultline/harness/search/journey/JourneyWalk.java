@@ -64,6 +64,13 @@ public final class JourneyWalk {
         return number;
     }
 
+    /** Another walk that goes on from here, with the same names and values. Each restored copy of a stack can finish one. */
+    public JourneyWalk branch() {
+        JourneyWalk branch = new JourneyWalk(client, number, role, subject, skipped);
+        branch.reached = reached;
+        return branch;
+    }
+
     JourneyReplay replay() {
         return client.log().replay(number);
     }
@@ -201,7 +208,7 @@ public final class JourneyWalk {
             return oracle.healthy(position).stream()
                     .anyMatch(expected -> !expected.differences(sent.reply()).isEmpty());
         }
-        boolean precedesSubject = position < subject || role == Role.HEALTHY;
+        boolean precedesSubject = position < subject || role == Role.HEALTHY || role == Role.DEPLOYMENT;
         return precedesSubject && sent.request().expected().isKnown() && !sent.isUsual();
     }
 

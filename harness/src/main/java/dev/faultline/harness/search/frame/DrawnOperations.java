@@ -1,27 +1,26 @@
-package dev.faultline.harness.search.callpoints;
+package dev.faultline.harness.search.frame;
 
 import dev.faultline.harness.generator.Context;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Next;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
-import dev.faultline.harness.search.frame.OnDemandOperations;
 import dev.faultline.harness.search.frame.OnDemandOperations.Request;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Steps through the workload's generator. It sends nothing itself, because the search decides when each operation is sent. */
-final class DrawnOperations implements OnDemandOperations.Source {
+public final class DrawnOperations implements OnDemandOperations.Source {
     private Generator generated;
     private @Nullable CompletableFuture<Request> drawn;
 
-    DrawnOperations(Generator generated) {
+    public DrawnOperations(Generator generated) {
         this.generated = generated;
     }
 
     /** The generator's next operation. The caller must send it, or cancel the result before it is done. */
-    synchronized CompletableFuture<Request> draw() {
+    public synchronized CompletableFuture<Request> draw() {
         drawn = new CompletableFuture<>();
         return drawn;
     }

@@ -1,4 +1,4 @@
-package dev.faultline.harness.search.callpoints;
+package dev.faultline.harness.search.journey;
 
 import dev.faultline.checkers.journey.JourneyOutline;
 import dev.faultline.checkers.journey.JourneyReply;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Performs the reads of a journey's effects, which need the whole cluster and not only a client's connection. */
-final class JourneyEffectReader {
+public final class JourneyEffectReader {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final String ENTRIES = "entries";
     private static final int STATUS_OF_A_LIST = 200;
@@ -28,7 +28,7 @@ final class JourneyEffectReader {
     private final Field field;
     private final List<EffectList> lists;
 
-    JourneyEffectReader(Test test, Field field) {
+    public JourneyEffectReader(Test test, Field field) {
         this.test = test;
         this.field = field;
         lists = test.workload() instanceof ReplaysJourney && test.system() instanceof DeclaresWrites declared
@@ -37,7 +37,7 @@ final class JourneyEffectReader {
     }
 
     /** Empty if the operation is for the client. The effects are the last steps of the outline. */
-    Optional<Completion> read(ClientProcess client, Invocation invocation) throws Exception {
+    public Optional<Completion> read(ClientProcess client, Invocation invocation) throws Exception {
         if (lists.isEmpty() || !invocation.function().equals("read")) {
             return Optional.empty();
         }
