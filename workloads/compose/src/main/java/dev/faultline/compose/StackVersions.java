@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.service.Service;
 import dev.faultline.compose.service.VersionImageNames;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.Cluster;
@@ -21,6 +22,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The versions of a Compose stack, and which of them each cluster runs. A cluster that does not upgrade runs the Compose file's own. */
 final class StackVersions implements HasTwoVersions {
@@ -66,6 +68,17 @@ final class StackVersions implements HasTwoVersions {
     @Override
     public boolean declaresUpgrade() {
         return other.isPresent();
+    }
+
+    @Override
+    public List<String> servicesBesideNodes() {
+        List<String> nodes = settings.nodes().stream().map(Service::name).toList();
+        return Stream.concat(Stream.of(own.file()), other.stream().map(OtherVersion::file))
+                .flatMap(file -> file.services().values().stream())
+                .filter(service -> service.replicas() > 0 && !nodes.contains(service.name()))
+                .map(Service::name)
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class RelayedLinks implements AutoCloseable {
 
     /** The same for the calls of a migration, which {@link DurableCalls} needs. It includes the jobs and the services of both versions. */
     public void installForMigration(Field field) {
-        install(field, StackHosts.create(field), link -> TrappedCalls.OF_MIGRATION);
+        install(field, StackHosts.createForBothVersions(field), link -> TrappedCalls.OF_MIGRATION);
     }
 
     /** The same for a stack that has started, whose services in no group can get no host any more. */

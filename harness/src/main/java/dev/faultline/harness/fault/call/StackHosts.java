@@ -10,6 +10,8 @@ import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.capability.HasAuxiliaryServices;
 import dev.faultline.harness.system.capability.HasAuxiliaryServices.Auxiliary;
 import dev.faultline.harness.system.capability.ServesOneApplication;
+import dev.faultline.harness.system.version.Deployment;
+import dev.faultline.harness.system.version.HasTwoVersions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,10 +40,24 @@ public record StackHosts(List<Host> hosts, Map<String, String> unwatched, boolea
 
     /** Creates the hosts of the services in no group, which must not have started yet. */
     static StackHosts create(Field field) {
+        return create(field, auxiliaries(field.system()));
+    }
+
+    /** The same for a stack that will be upgraded. The jobs get hosts too, and so do the services that only one version has. */
+    static StackHosts createForBothVersions(Field field) {
+        Deployment deployment = ((HasTwoVersions) field.system()).deployment(field.cluster(), field.options());
+        return create(
+                field,
+                deployment.services().stream()
+                        .flatMap(service -> service.containers().stream())
+                        .flatMap(container -> container.auxiliary().stream())
+                        .toList());
+    }
+
+    private static StackHosts create(Field field, List<Auxiliary> auxiliaries) {
         Cluster cluster = field.cluster();
         Topology topology = field.system().topology(cluster.names());
         List<Host> hosts = new ArrayList<>(nodes(cluster, topology));
-        List<Auxiliary> auxiliaries = auxiliaries(field.system());
         List<Optional<Node>> machines = AllAtOnce.map(
                 auxiliaries,
                 each -> ((ProxiesAuxiliaries) cluster)

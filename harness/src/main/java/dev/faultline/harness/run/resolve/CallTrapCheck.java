@@ -150,15 +150,17 @@ final class CallTrapCheck {
         }
     }
 
-    /** @param jobs the services that run once, and whose calls the test sees too */
-    static void requireTiers(FaultKindResolver selection, List<CallTrap> named, List<String> jobs) {
+    /** @param others further services whose calls the test sees, such as jobs */
+    static void requireTiers(FaultKindResolver selection, List<CallTrap> named, List<String> others) {
         SystemUnderTest system = selection.system();
         Topology topology = system.topology(InitialNodeNames.of(selection.nodes()));
         List<String> groups =
                 topology.groups().stream().map(Topology.Group::name).toList();
         List<String> ungrouped = StackHosts.ungrouped(system, topology);
-        List<String> tiers =
-                Stream.of(groups, ungrouped, jobs).flatMap(List::stream).toList();
+        List<String> tiers = Stream.of(groups, ungrouped, others)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
         List<String> callers = system instanceof ServesOneApplication ? List.of(RelayedLinks.APPLICATION) : tiers;
         if ((groups.isEmpty() || tiers.size() < 2) && !(system instanceof ServesOneApplication)) {
             throw new IllegalArgumentException(SUBJECT + "need a service with at least two groups, but " + system.name()

@@ -10,6 +10,7 @@ import dev.faultline.harness.fault.trap.TrapSpec.MigrationTrap;
 import dev.faultline.harness.fault.trap.Traps;
 import dev.faultline.harness.settings.Setting;
 import dev.faultline.harness.settings.TestSettings;
+import dev.faultline.harness.system.Upgradable;
 import dev.faultline.harness.system.version.HasTwoVersions;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,7 +35,9 @@ final class UpgradeSearchCheck {
         String subject = migration
                 ? Setting.TRAP.name() + ": traps in a migration "
                 : Setting.FAULTS.name() + ": upgrades with a journey ";
-        if (!(selection.system() instanceof HasTwoVersions)) {
+        if (!(selection.system() instanceof HasTwoVersions versions
+                && (versions.declaresUpgrade()
+                        || selection.settings().get(Setting.OPTIONS).containsKey(Upgradable.UPGRADE_TO)))) {
             throw new IllegalArgumentException(subject
                     + "need two versions; in the Compose file, set x-faultline.upgrade to {from: FILE} or {to: FILE}");
         }
@@ -50,7 +53,7 @@ final class UpgradeSearchCheck {
         List<CallTrap> named = traps.only(MigrationTrap.class).stream()
                 .map(MigrationTrap::trap)
                 .toList();
-        CallTrapCheck.requireTiers(selection, named, List.of());
+        CallTrapCheck.requireTiers(selection, named, versions.servicesBesideNodes());
         return Stream.concat(
                         traps.only(EveryMigrationCall.class).stream().flatMap(search -> search.effects().stream()),
                         named.stream().map(CallTrap::effect))

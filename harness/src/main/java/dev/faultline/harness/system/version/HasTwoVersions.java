@@ -11,6 +11,11 @@ public interface HasTwoVersions {
     /** Whether its declaration has a second version. */
     boolean declaresUpgrade();
 
+    /** The names of the services of either version that are no nodes, including the jobs. */
+    default List<String> servicesBesideNodes() {
+        return List.of();
+    }
+
     /** Whether old and new replicas of one service must work at the same time. */
     boolean promisesSideBySide();
 
