@@ -166,14 +166,14 @@ final class JourneyReplays implements JourneyClient.Transport {
     }
 
     /** Empty unless each write so far has succeeded as usual. */
-    Optional<Cut> tryCut(int write, int node) {
-        operations.preferNode(node);
+    Optional<Cut> tryCut(int write) {
+        operations.preferNode(0);
         JourneyWalk walk = client.begin(Role.DEPLOYMENT, 0);
         return walk.advanceTo(write + 1) ? Optional.of(new Cut(walk, write)) : Optional.empty();
     }
 
     Cut cut(int write) {
-        return tryCut(write, 0)
+        return tryCut(write)
                 .orElseThrow(() -> new SearchEnded(outline().at(write).title()
                         + " or a write before it fails once an unfinished replay has left its data behind;"
                         + " put {fresh} into its names"));

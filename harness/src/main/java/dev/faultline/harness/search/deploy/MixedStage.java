@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 /** Replays a journey while old and new replicas run side by side. The replies are judged later, when those of the new version are known. */
 final class MixedStage {
+    private static final int CUTS_MAX = 2;
     private static final Situation ANY_REPLICA =
             new Situation("while old and new replicas served side by side", JourneyReplays.FIRST_NODE);
     private static final Situation OLD_ALONE =
@@ -68,8 +70,7 @@ final class MixedStage {
     /** No client can choose a replica there, and a balancer may hide a failing one. So the old ones also have to serve alone. */
     private void replayBehindBalancer() {
         samples.addAll(twice(ANY_REPLICA));
-        int lastWrite = replays.cutPoints(1).get(0);
-        List<Cut> ofBoth = cutTwice(lastWrite);
+        List<Cut> ofBoth = cutTwice();
         List<DeployedContainer> upgraded = parts.stack().tiers().stream()
                 .filter(tier -> !tier.startsTogether())
                 .flatMap(tier -> tier.changed().stream())
@@ -82,14 +83,14 @@ final class MixedStage {
                     new Situation("when an old replica read what both versions had written", OLD_ALONE.nodeOf());
             ofBoth.forEach(cut ->
                     samples.add(new Sample(reading, replays.finish(cut, reading.nodeOf(), patience), cut.write())));
-            cuts.addAll(cutTwice(lastWrite));
+            cuts.addAll(cutTwice());
         });
     }
 
-    private List<Cut> cutTwice(int write) {
-        return IntStream.range(0, 2)
-                .boxed()
-                .flatMap(any -> replays.tryCut(write, 0).stream())
+    private List<Cut> cutTwice() {
+        return replays.cutPoints(CUTS_MAX).stream()
+                .flatMap(write -> Stream.of(write, write))
+                .flatMap(write -> replays.tryCut(write).stream())
                 .toList();
     }
 
