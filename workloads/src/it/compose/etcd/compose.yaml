@@ -23,3 +23,6 @@ x-faultline:
   peer-ports: 2380
   leader: {url: "http://{host}:2379/metrics", holds: etcd_server_is_leader 1}
   data: /data
+  rebuild:
+    run: {local: [./replace-member, "{host}:{port}", "{member}"]}
+    environment: {ETCD_INITIAL_CLUSTER_STATE: existing}

@@ -6,8 +6,10 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Provider;
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.kind.membership.MemberReads;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.store.FaultsRecord;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -34,6 +36,11 @@ public interface RunParticipant {
 
     /** @param began whether the first fault has begun; any thread may ask */
     default void faultsPlanned(BooleanSupplier began) {}
+
+    /** How a fault can tell whether one member has the acknowledged data; empty if this participant does not follow the writes. */
+    default Optional<MemberReads> memberReads() {
+        return Optional.empty();
+    }
 
     /** Tells a participant that has a load of its own how to take its samples. */
     default void samplesPlanned(SampleTiming timing) {}

@@ -8,6 +8,7 @@ import dev.faultline.harness.fault.Injection;
 import dev.faultline.harness.fault.PlanEntry;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.fault.kind.membership.MemberReads;
 import dev.faultline.harness.fault.kind.tier.TierFaultCatalog;
 import dev.faultline.harness.fault.trigger.FaultPacing;
 import dev.faultline.harness.fault.trigger.OnDemandFaults;
@@ -259,6 +260,11 @@ public final class FaultProcess {
     /** Makes a random fault last while this is true of the time at which it took effect. Call it before {@link #waitFor}. */
     public void prolongWhile(LongPredicate condition) {
         awaitsOwnLoad = condition;
+    }
+
+    /** Makes the rebuild of a member last until these reads show its data. */
+    public void awaitCatchUps(MemberReads reads) {
+        injector.emptied.readWith(reads);
     }
 
     /** Makes the last check of the recovery wait until no timed-out request is open. */

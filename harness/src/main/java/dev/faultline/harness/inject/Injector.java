@@ -13,6 +13,8 @@ import dev.faultline.harness.fault.Scheduled;
 import dev.faultline.harness.fault.Target;
 import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.call.CallFault;
+import dev.faultline.harness.fault.kind.membership.EmptiedMembers;
+import dev.faultline.harness.fault.kind.membership.RebuildMember;
 import dev.faultline.harness.fault.kind.process.Kill;
 import dev.faultline.harness.fault.kind.process.UnsyncedKill;
 import dev.faultline.harness.fault.trigger.TriggerDispatcher;
@@ -53,6 +55,7 @@ final class Injector {
     private final PausablePlanClock planClock;
     private volatile Predicate<PlanEntry> isFinal = entry -> false;
     private final Map<Integer, Supplier<InjectionResult>> chosen = new ConcurrentHashMap<>();
+    final EmptiedMembers emptied = new EmptiedMembers();
     private volatile long loadEnd = Long.MAX_VALUE;
 
     Injector(
@@ -148,7 +151,11 @@ final class Injector {
                 : awaitLeaders(known ->
                         random.aim().map(aim -> aim.knowsLeaders(known)).orElse(true));
         TargetChooser placement = new TargetChooser(
-                plan, nodes, leaders, quorums(), drawn -> pacer.allowsRandom(drawn) && active.supervisor.allows(drawn));
+                plan,
+                nodes,
+                leaders,
+                quorums(),
+                drawn -> pacer.allowsRandom(drawn) && active.supervisor.allows(drawn) && emptied.allows(drawn, field));
         Optional<Planned> placed = placement.place(
                 random,
                 Stream.concat(active.faults().stream(), triggers.imminent().stream())
@@ -220,7 +227,9 @@ final class Injector {
         // While faults overlap, one may replace the leader that another found, so segments rely on none.
         records.begins(window, startsGroup, quorums);
         try {
-            Injection injection = field.among(others).inject(fault);
+            Field among = field.among(others);
+            Injection injection =
+                    fault instanceof RebuildMember rebuild ? emptied.inject(rebuild, among) : among.inject(fault);
             window.injection = injection;
             window.measuredFor = injection.measuredFor().toNanos();
             window.overlap = clock.isRealTime() ? window.measuredFor : 0;

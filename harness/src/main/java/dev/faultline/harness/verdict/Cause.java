@@ -50,6 +50,13 @@ public enum Cause {
     STRAY_WRITES(
             SETUP,
             "Add a read that waits for that work with the key until. If it needs no test, excuse the call with --option background=CALL."),
+    REBUILD_UNDECLARED(
+            SETUP,
+            "Most clusters refuse a member that has lost its data. Declare how it joins with rebuild in x-faultline: run is the"
+                    + " command that changes the membership, and environment has the new member's variables."),
+    REBUILD_COMMAND_FAILED(
+            SETUP,
+            "Correct rebuild.run in x-faultline, which must be safe to repeat. If it needs longer, raise rebuild.timeout."),
     CAPPED_LIST(SETUP, CappedList.REMEDY),
     UNREADABLE_HISTORY(
             SETUP, "The checker does not understand an operation or its result. Correct what the client returns."),
@@ -60,6 +67,10 @@ public enum Cause {
     CPU_STARVED(MACHINE, "Run the test on a machine with less other work, or with a lower --rate."),
 
     // The system's failures, roughly in the order of a run.
+    NOT_REJOINED(
+            SYSTEM,
+            "Read the new member's log, and compare rebuild in x-faultline with the product's manual. If the catch-up needs"
+                    + " longer, raise rebuild.timeout."),
     CRASH(SYSTEM, "A process exited or stopped serving without a fault that explains it. Read its log."),
     START_GIVEN_UP(
             SYSTEM,

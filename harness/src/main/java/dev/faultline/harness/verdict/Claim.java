@@ -132,7 +132,8 @@ enum Claim {
                 ApplicationActivityRules::usedTheContainersAgain,
                 BrokenTierMemberRule::membersAnswerAgain,
                 MissingFaultRules::finalRestart,
-                RedundancyRules::check);
+                RedundancyRules::check,
+                RebuildRules::clusterReliesOnThem);
     }
 
     private static List<Rule> checksRules() {

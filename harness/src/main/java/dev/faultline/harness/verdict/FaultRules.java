@@ -120,6 +120,8 @@ final class FaultRules {
                                                 Cause.FAULT_WITHOUT_LOAD,
                                                 fault + " was left out, because the link had no traffic")
                                         .about(window.name()));
+            } else if (RebuildRules.notJoined(window).isPresent()) {
+                results.add(RebuildRules.notJoined(window).orElseThrow());
             } else if (!isProved(window) && !faults.excuses(window)) {
                 String why = window.proof() != null ? window.proof().summary() : window.whyUnfinished();
                 results.add(new RuleResult.Doubt(Cause.FAULT_NOT_PROVED, fault + " has no proof: " + why)

@@ -49,9 +49,7 @@ final class RedundancyRules {
     static List<RuleResult> check(RedundancyRecord record, boolean dataWasRight, boolean writesAreNew) {
         for (Turn turn : record.turns()) {
             if (turn.showsLoss() && dataWasRight) {
-                Verdict verdict = Verdict.invalid(Witness.of(sentence(turn)));
-                return List.of(new RuleResult.Check(
-                        AnomalyKinds.one("lost", "redundancy", verdict, Map.of()), Cause.REPLICAS_DIFFER));
+                return List.of(loss(sentence(turn)));
             }
         }
         Optional<Turn> failed = record.turns().stream()
@@ -75,6 +73,11 @@ final class RedundancyRules {
                 : shown(record);
     }
 
+    static RuleResult loss(String sentence) {
+        Verdict verdict = Verdict.invalid(Witness.of(sentence));
+        return new RuleResult.Check(AnomalyKinds.one("lost", "redundancy", verdict, Map.of()), Cause.REPLICAS_DIFFER);
+    }
+
     private static List<RuleResult> shown(RedundancyRecord record) {
         List<RuleResult> results = new ArrayList<>(RuleResult.evidence(
                 record.failovers().size(),
@@ -95,16 +98,19 @@ final class RedundancyRules {
         String when = turn.away().isEmpty()
                 ? "in the final failover, with all members, "
                 : "while " + String.join(" ", turn.away()) + (turn.away().size() == 1 ? " was" : " were") + " paused, ";
+        return when + outcomeOf(turn);
+    }
+
+    static String outcomeOf(Turn turn) {
         String time = ToleratedEventRemarks.seconds(turn.nanos());
         String error = " (\"" + TerminalSanitizer.line(turn.detail()).replace('"', '\'') + "\")";
-        return when
-                + switch (turn.outcome()) {
-                    case NO_WRITE -> "no write was accepted for " + time + error;
-                    case NO_READ -> "the data could not be read for " + time + error;
-                    case STALE -> turn.detail() + " still lacked acknowledged data after " + time;
-                    case LOST -> turn.detail() + " lacked acknowledged data";
-                    case SERVED -> "the cluster served";
-                };
+        return switch (turn.outcome()) {
+            case NO_WRITE -> "no write was accepted for " + time + error;
+            case NO_READ -> "the data could not be read for " + time + error;
+            case STALE -> turn.detail() + " still lacked acknowledged data after " + time;
+            case LOST -> turn.detail() + " lacked acknowledged data";
+            case SERVED -> "the cluster served";
+        };
     }
 
     /** Names the members, or else the links, that were in every rest that failed and in none that served. */

@@ -12,6 +12,7 @@ import dev.faultline.harness.fault.kind.clock.SkewClock;
 import dev.faultline.harness.fault.kind.combined.KillInCut;
 import dev.faultline.harness.fault.kind.disk.BreakDisk;
 import dev.faultline.harness.fault.kind.membership.AddMember;
+import dev.faultline.harness.fault.kind.membership.MemberRebuild;
 import dev.faultline.harness.fault.kind.membership.RemoveMember;
 import dev.faultline.harness.fault.kind.membership.ReplaceMember;
 import dev.faultline.harness.fault.kind.network.Cut;
@@ -459,7 +460,7 @@ class ScheduleFileTest {
     /** The published schema knows the same faults, shapes and fields as the code. */
     @Test
     void the_schema_is_that_of_the_code() throws IOException {
-        List<Form> forms = Faults.available().stream()
+        List<Form> forms = Stream.concat(Faults.available().stream(), Stream.of(MemberRebuild.KIND))
                 .flatMap(kind -> kind.forms().stream())
                 .toList();
         JsonNode schema = new ObjectMapper().readTree(ScheduleFile.class.getResourceAsStream("schedule.schema.json"));

@@ -131,6 +131,11 @@ final class TroubleshootingPage {
             case NO_MIGRATION -> "The upgrade made no durable call.";
             case DEPLOYMENT_UNDECIDED ->
                 "A control failed, a failure did not recur, a call did not come, or the search of a deployment ended early.";
+            case REBUILD_UNDECLARED ->
+                "A [rebuilt member](../faults/catalog.md#membership) exited, or did not catch up.";
+            case REBUILD_COMMAND_FAILED -> "The command that changes the membership kept failing.";
+            case NOT_REJOINED ->
+                "A [rebuilt member](../faults/catalog.md#membership) exited or did not catch up, after the declared steps.";
             case CHECK_UNANSWERED -> "A check gave no answer after the recovery.";
             case CHECK_NEVER_HELD -> "A `sometimes` check was never true.";
             case FATAL_LOG -> "A node logged a [fatal message](verdicts.md#fatal-log-messages), such as a panic.";

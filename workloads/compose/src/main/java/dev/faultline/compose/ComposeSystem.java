@@ -22,6 +22,7 @@ import dev.faultline.harness.option.Option;
 import dev.faultline.harness.secret.Secrets;
 import dev.faultline.harness.store.RecordedVariables;
 import dev.faultline.harness.system.Origin;
+import dev.faultline.harness.system.RebuildsMembers;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.capability.HasAuxiliaryServices;
 import dev.faultline.harness.system.capability.HasAuxiliaryServices.Auxiliary;
@@ -148,6 +149,9 @@ public final class ComposeSystem {
             systems.client(RunsSideBySide.class, new RunsSideBySide() {});
         }
         certificates.ifPresent(issued -> systems.client(HasCertificates.class, issued));
+        systems.client(
+                RebuildsMembers.class,
+                new DeclaredRebuilds(settings.groups(), file.project().folder(), places, versions::on));
         backup(file, settings).ifPresent(systems::backup);
         return new Described(
                 systems.build(), other.map(OtherVersion::file).orElse(file).missing());

@@ -17,6 +17,7 @@ import dev.faultline.harness.system.version.StackVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -205,7 +206,9 @@ record ContainerPlace(Cluster cluster, ClusterVersions state, String service, in
                     + declared.image().name());
         }
         List<String> variables = container.variables();
+        Map<String, String> ofRebuild = node.map(replacer()::rebuiltWith).orElse(Map.of());
         return Environment.variables(declared.at()).entrySet().stream()
+                .filter(variable -> !ofRebuild.containsKey(variable.getKey()))
                 .filter(variable -> !variables.contains(variable.getKey() + "=" + variable.getValue()))
                 .map(variable -> name() + " lacks the " + version().word() + " version's value of " + variable.getKey())
                 .findFirst();

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Reads the setting {@code actions}: the user's own faults and maintenance actions. Reading runs no command. */
 record DeclaredActions(boolean hasLeader, Path directory) {
@@ -67,11 +68,24 @@ record DeclaredActions(boolean hasLeader, Path directory) {
     }
 
     private Step step(Setting step) {
-        if (!step.hasEntries()) {
-            return Step.inNode(command(step));
+        return step(step, directory);
+    }
+
+    static Step step(Setting step, Path directory) {
+        return stepWithPlaceholders(step, directory).apply(UnaryOperator.identity());
+    }
+
+    /** A step whose arguments are first changed by a function, which fills in further placeholders. */
+    static Function<UnaryOperator<String>, Step> stepWithPlaceholders(Setting step, Path directory) {
+        boolean local = step.hasEntries();
+        if (local) {
+            step.allow(List.of("local"));
         }
-        step.allow(List.of("local"));
-        return Step.local(directory, command(step.need("local")));
+        List<String> written = List.of(command(local ? step.need("local") : step));
+        return fill -> {
+            String[] arguments = written.stream().map(fill).toArray(String[]::new);
+            return local ? Step.local(directory, arguments) : Step.inNode(arguments);
+        };
     }
 
     static String[] command(Setting command) {

@@ -36,7 +36,7 @@ record DeclaredChecks(List<NamedCheck> checks, Map<String, LoadCommand> loads, b
 
     /** The keys of the section that hold commands. */
     private static final Set<String> SCRIPTS =
-            Set.of(CHECKS, LOAD, "actions", "once", "leader", "backup", "reload", "reset");
+            Set.of(CHECKS, LOAD, "actions", "once", "leader", "backup", "reload", "reset", DeclaredRebuilds.KEY);
 
     boolean isEmpty() {
         return checks.isEmpty() && loads.isEmpty();

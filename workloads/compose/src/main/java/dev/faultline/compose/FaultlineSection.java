@@ -90,6 +90,7 @@ record FaultlineSection(
             "quorum",
             "standbys",
             "sharded",
+            DeclaredRebuilds.KEY,
             "options",
             StatedGuarantees.KEY,
             DeclaredTest.KEY,

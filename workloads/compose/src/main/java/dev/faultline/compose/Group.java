@@ -35,8 +35,8 @@ record Group(
         boolean sharded,
         List<String> calls) {
     /** The settings that a section has either at its top level or in each of its groups. */
-    private static final List<String> OF_NODES =
-            List.of("nodes", "port", "peer-ports", "quorum", "standbys", "sharded", "leader", "data");
+    private static final List<String> OF_NODES = List.of(
+            "nodes", "port", "peer-ports", "quorum", "standbys", "sharded", "leader", "data", DeclaredRebuilds.KEY);
 
     static final List<String> KEYS =
             Stream.concat(OF_NODES.stream(), Stream.of("calls", "once")).toList();

@@ -13,6 +13,7 @@ import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.catalogue.FaultRequest;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.fault.kind.membership.MemberRebuild;
 import dev.faultline.harness.fault.trap.TrapEffect;
 import dev.faultline.harness.fault.trap.Traps;
 import dev.faultline.harness.load.routing.RoutingMode;
@@ -389,6 +390,9 @@ public record ClaimedGuarantees(
         List<String> defaults = Stream.of(
                         DEFAULT_FAULTS.stream(),
                         ofClusters.stream(),
+                        MemberRebuild.declaredBy(
+                                system, InitialNodeNames.of(system.nodes().preset()))
+                                .stream(),
                         possible.stream().filter("pod-delete"::equals),
                         maintenance.stream())
                 .flatMap(names -> names)

@@ -6,6 +6,7 @@ import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.cluster.container.NamedImage;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -50,6 +51,17 @@ public final class ContainerReplacer {
             throw new ProviderException(image + " cannot be put on " + node + ": " + DockerErrorText.of(e), e);
         }
         images.note(node.name(), guest.image(), image);
+    }
+
+    /** Replaces a node's container and its data. These variables override the declared ones in this container and its successors. */
+    public void rebuild(Node node, Guest guest, Map<String, String> variables) {
+        guests.overrideVariables(node, variables);
+        replace(node, guest, Data.LOST);
+    }
+
+    /** The variables that the last {@link #rebuild} has given to the node's containers. */
+    public Map<String, String> rebuiltWith(Node node) {
+        return guests.overriddenVariables(node);
     }
 
     /** Creates a neighbour's container without starting it. If there is one already, it must not run, and passes on its volumes. */

@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -69,6 +70,35 @@ public final class EngineContainer {
 
     private static List<String> words(String @Nullable [] words) {
         return words == null ? List.of() : List.of(words);
+    }
+
+    /**
+     * The volumes that a container may write to, besides those of Faultline's tools.
+     *
+     * @param own the names of those that only it and its predecessors mount
+     * @param sharedAt the mount points of the others
+     */
+    public record WritableVolumes(List<String> own, List<String> sharedAt) {}
+
+    public WritableVolumes writableVolumes() {
+        InspectContainerResponse container = inspect();
+        List<String> own = new ArrayList<>();
+        List<String> sharedAt = new ArrayList<>();
+        for (InspectContainerResponse.Mount mount :
+                Objects.requireNonNullElse(container.getMounts(), List.<InspectContainerResponse.Mount>of())) {
+            String name = Objects.requireNonNullElse(mount.getName(), "");
+            String target = String.valueOf(mount.getDestination());
+            if (name.isEmpty() || !Boolean.TRUE.equals(mount.getRW()) || target.startsWith(GuestToolInstaller.FOLDER)) {
+                continue;
+            }
+            if (client.listContainersCmd().withShowAll(true).withFilter("volume", List.of(name)).exec().stream()
+                    .allMatch(user -> user.getNames()[0].startsWith(container.getName()))) {
+                own.add(name);
+            } else {
+                sharedAt.add(target);
+            }
+        }
+        return new WritableVolumes(own, sharedAt);
     }
 
     public boolean isRunning() {

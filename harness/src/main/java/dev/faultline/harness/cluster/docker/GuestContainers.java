@@ -58,6 +58,9 @@ final class GuestContainers {
     private final Map<String, CreatedContainer> created = new ConcurrentHashMap<>();
     private final Map<String, FollowedLog> followed = new ConcurrentHashMap<>();
 
+    /** By node, the variables that take the place of the declared ones. */
+    private final Map<String, Map<String, String>> overrides = new ConcurrentHashMap<>();
+
     /**
      * An application container.
      *
@@ -168,6 +171,21 @@ final class GuestContainers {
         }
     }
 
+    void overrideVariables(Node node, Map<String, String> variables) {
+        overrides.put(node.name(), Map.copyOf(variables));
+    }
+
+    Map<String, String> overriddenVariables(Node node) {
+        return overrides.getOrDefault(node.name(), Map.of());
+    }
+
+    private static void override(CreateContainerCmd command, Map<String, String> variables) {
+        List<String> all = new ArrayList<>(List.of(Objects.requireNonNullElse(command.getEnv(), new String[0])));
+        all.removeIf(entry -> variables.containsKey(entry.split("=", 2)[0]));
+        variables.forEach((name, value) -> all.add(name + "=" + value));
+        command.withEnv(all);
+    }
+
     private String placeOf(String node) {
         return containerOf.apply(node) + "-guest";
     }
@@ -228,6 +246,7 @@ final class GuestContainers {
             ids.addAll(retired.forget(placeOf(node)));
         });
         created.clear();
+        overrides.clear();
         return ids;
     }
 
@@ -380,6 +399,7 @@ final class GuestContainers {
         // Use the ID, because the name may move to another image and all nodes must run the same one.
         CreateContainerCmd command = client.createContainerCmd(files.orElse(Objects.requireNonNull(image.getId())));
         guest.configure(command, node, cluster);
+        override(command, overriddenVariables(node));
         ReservedPortAndUserCheck.refuse(NamedImage.of(guest, guest.image()), shipped, command);
         Optional<GuestDiskMounter> disk = GuestDiskMounter.under(terms.data(), node);
         disk.ifPresent(any -> any.putBefore(command, shipped));

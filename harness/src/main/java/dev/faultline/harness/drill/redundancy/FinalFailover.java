@@ -11,28 +11,41 @@ import dev.faultline.harness.drill.backup.FailureMessages;
 import dev.faultline.harness.drill.record.RedundancyRecord;
 import dev.faultline.harness.drill.record.RedundancyRecord.Outcome;
 import dev.faultline.harness.drill.record.RedundancyRecord.Turn;
+import dev.faultline.harness.drill.record.RelianceRecord;
 import dev.faultline.harness.fault.Field;
+import dev.faultline.harness.fault.kind.membership.MemberReads;
+import dev.faultline.harness.fault.kind.membership.RebuildOutcome;
 import dev.faultline.harness.load.connection.ClientConnector;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.operation.Operation;
+import dev.faultline.harness.settings.InitialNodeNames;
+import dev.faultline.harness.settings.Setting;
 import dev.faultline.harness.settings.Test;
+import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.load.LoadWaitsRecord;
 import dev.faultline.harness.store.view.NodeServiceNames;
 import dev.faultline.harness.support.Durations;
 import dev.faultline.harness.support.Progress;
+import dev.faultline.harness.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * After the final reads, takes each member away in turn. The others must accept a write and return the acknowledged data. It only
  * records what happened; a rule of the verdict checks the record.
+ *
+ * <p>A group in which a member was rebuilt has its turns without {@code --final-failover} too. Then the cluster is made to depend on
+ * that member.
  */
 public final class FinalFailover implements RunParticipant {
     /** The least wait for a cluster that has just served, or that has already missed a failover. It is also the timeout of reads. */
@@ -52,15 +65,18 @@ public final class FinalFailover implements RunParticipant {
     private @Nullable AcknowledgedData data;
     private Duration writeTimeout = SHORT_WAIT;
     private volatile boolean recovered;
+    private volatile List<String> rebuilt = List.of();
 
     /**
      * @param spares the members that take turns
+     * @param mayHit whether the test allows these nodes to be hit at the same time
      * @param offset the {@linkplain SharesData range} that the load uses
      * @param data what each workload has written to this cluster; the run adds to it
      */
     public record Parts(
             Test test,
             List<SpareMembers> spares,
+            Predicate<Set<String>> mayHit,
             long offset,
             Map<String, AcknowledgedData> data,
             ClientConnector connections,
@@ -78,7 +94,9 @@ public final class FinalFailover implements RunParticipant {
 
     @Override
     public void beforeLoad(Field field) {
-        RedundancyRecord.STOPPED.write(parts.folder());
+        if (isRequested()) {
+            RedundancyRecord.STOPPED.write(parts.folder());
+        }
         if (test.workload() instanceof ReadsBack readable && demand() != Demand.ANY) {
             data = parts.data()
                     .computeIfAbsent(
@@ -86,6 +104,21 @@ public final class FinalFailover implements RunParticipant {
                             name -> new AcknowledgedData(
                                     readable, test.workload().reads()));
         }
+    }
+
+    private boolean isRequested() {
+        return test.settings().get(Setting.FINAL_FAILOVER);
+    }
+
+    @Override
+    public Optional<MemberReads> memberReads() {
+        List<String> nodes = InitialNodeNames.of(test.shape().nodes());
+        List<String> entry = test.system().topology(nodes).entryAmong(nodes);
+        return Optional.ofNullable(data)
+                .map(acknowledged -> new ReplicaReads(acknowledged, this::open, Clock.system(), false))
+                .map(replicas -> node -> Optional.of(reads(ALL_READS))
+                        .filter(reads -> !reads.isEmpty() && entry.contains(node.name()))
+                        .map(reads -> replicas.checkOf(node, reads)));
     }
 
     /** The option of a register has no value for fresh reads, because its checker requires them anyway. */
@@ -111,9 +144,20 @@ public final class FinalFailover implements RunParticipant {
         recovered = isRecovered;
     }
 
+    /** A cluster that lacks a member after a rebuild has no other to spare. */
+    @Override
+    public void loadEnded(FaultsRecord faults, long origin) {
+        List<String> wiped = faults.faults().stream()
+                .filter(fault -> RebuildOutcome.of(fault).isPresent())
+                .flatMap(fault -> fault.targets().stream())
+                .distinct()
+                .toList();
+        rebuilt = wiped.stream().anyMatch(node -> RebuildOutcome.hasFailed(faults, node)) ? List.of() : wiped;
+    }
+
     @Override
     public void afterLoad(Field field) {
-        if (isStopped()) {
+        if (isStopped() || (!isRequested() && rebuilt.isEmpty())) {
             return;
         }
         int reads = reads(ALL_READS).size();
@@ -124,15 +168,24 @@ public final class FinalFailover implements RunParticipant {
                 Optional.ofNullable(data)
                         .map(acknowledged ->
                                 new ReplicaReads(acknowledged, this::open, field.clock(), demand() != Demand.AGREE)));
-        TurnOrder order = new TurnOrder(parts.spares());
+        TurnOrder order = new TurnOrder(parts.spares().stream()
+                .filter(spare -> isRequested() || !Collections.disjoint(spare.rest(), rebuilt))
+                .toList());
+        List<RelianceRecord.Member> relied = new ArrayList<>();
         String unfinished = null;
         try (MemberRemover remover = new MemberRemover(test, field, parts.folder())) {
             takeTurns(session, order, remover);
+            if (turns.stream().allMatch(turn -> turn.outcome() == Outcome.SERVED)) {
+                dependOnRebuilt(session, remover, relied::add);
+            }
         } catch (IllegalStateException e) {
             unfinished = FailureMessages.of(e);
         }
         if (!isStopped()) {
             new RedundancyRecord(turns, order.neverLed(turns), reads, unfinished).write(parts.folder());
+            if (!rebuilt.isEmpty()) {
+                new RelianceRecord(relied).write(parts.folder());
+            }
         }
     }
 
@@ -168,6 +221,24 @@ public final class FinalFailover implements RunParticipant {
             if (latest.outcome() != Outcome.SERVED) {
                 throw new IllegalStateException(
                         "the cluster did not serve its data again after " + pause(spare) + ": " + latest.detail());
+            }
+        }
+    }
+
+    private void dependOnRebuilt(Session session, MemberRemover remover, Consumer<RelianceRecord.Member> results) {
+        RebuiltMemberTrial.Service service = (members, mustServe) ->
+                serve(session, members, ALL_READS, mustServe ? test.recoveryTime() : shortWait());
+        for (String member : rebuilt) {
+            long began = session.field().clock().nanos();
+            ReplicaGroup group = ReplicaChoice.ofRebuilt(test, member, parts.mayHit());
+            RelianceRecord.Member result = new RebuiltMemberTrial(group, remover.kills(this::isStopped), service).run();
+            results.accept(result);
+            boolean served = result.failed() == null && result.unfinished() == null;
+            String text = (served ? "the cluster served" : "THE CLUSTER DID NOT SERVE") + " while it depended on "
+                    + new NodeServiceNames(session.topology()).of(List.of(member));
+            parts.progress().step("rebuilt", text, (session.field().clock().nanos() - began) / 1_000_000);
+            if (!served || isStopped()) {
+                return;
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.settings.InitialNodeNames;
 import dev.faultline.harness.settings.Test;
+import dev.faultline.harness.system.HasDisk;
 import dev.faultline.harness.system.Sharded;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.util.Comparator;
@@ -24,15 +25,29 @@ public final class ReplicaChoice {
                 .orElseThrow();
         List<String> members =
                 Stream.concat(spare.away().stream(), spare.rest().stream()).toList();
-        Topology topology = test.system().topology(nodes);
         String replica = members.get(0);
+        return of(test, replica, members, ReplicaGroup.hasDisks(test, replica), mayHit);
+    }
+
+    /** The group of a member that has been rebuilt. */
+    static ReplicaGroup ofRebuilt(Test test, String member, Predicate<Set<String>> mayHit) {
+        List<String> nodes = InitialNodeNames.of(test.shape().nodes());
+        Optional<Topology.Group> group = test.system().topology(nodes).groupOf(member);
+        boolean hasDisks = group.map(Topology.Group::hasData).orElse(test.system() instanceof HasDisk);
+        return of(test, member, group.map(Topology.Group::nodes).orElse(nodes), hasDisks, mayHit);
+    }
+
+    private static ReplicaGroup of(
+            Test test, String replica, List<String> members, boolean hasDisks, Predicate<Set<String>> mayHit) {
+        List<String> nodes = InitialNodeNames.of(test.shape().nodes());
+        Topology topology = test.system().topology(nodes);
         int quorum = topology.groupOf(replica)
                 .map(Topology.Group::quorum)
                 .orElseGet(
                         () -> test.system().quorum(nodes.size(), test.workload().name(), test.options()));
         // A shard may be on any of the members.
         int spares = test.system() instanceof Sharded ? 1 : members.size() - quorum;
-        int limit = ReplicaGroup.hasDisks(test, replica) ? members.size() : spares;
+        int limit = hasDisks ? members.size() : spares;
         List<String> entry = topology.entryAmong(nodes);
         boolean clientsNeedSome = members.containsAll(entry) && !entry.containsAll(members);
         return new ReplicaGroup(

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** Reads the data on several nodes, until none of them lacks an acknowledged write. Not thread-safe. */
 final class ReplicaReads {
@@ -66,7 +68,7 @@ final class ReplicaReads {
         List<Reader> readers =
                 nodes.stream().map(node -> new Reader(node, reads)).toList();
         Await.until(clock, limit, POLL, () -> {
-            AllAtOnce.each(readers, this::read);
+            AllAtOnce.each(readers, reader -> read(reader, data::now));
             return stopped.getAsBoolean()
                     || stale(readers).map(reader -> reader.lost).orElseGet(() -> areAnswered(readers));
         });
@@ -79,6 +81,22 @@ final class ReplicaReads {
                 .orElseGet(() -> readers.stream().anyMatch(reader -> reader.pending.isEmpty())
                         ? new Result(Outcome.SERVED, "")
                         : new Result(Outcome.NO_READ, readers.get(0).error));
+    }
+
+    /** A check that a node returns the writes that are acknowledged by now, while others go on. It gives the read that is not right yet. */
+    Supplier<Optional<String>> checkOf(Node node, List<Operation> reads) {
+        Reader reader = new Reader(node, reads);
+        int now = data.now();
+        return () -> {
+            read(reader, () -> now);
+            if (reader.pending.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    reader.error.isEmpty()
+                            ? staleRead(reader) + " lacks acknowledged data"
+                            : "a read fails with \"" + reader.error + "\"");
+        };
     }
 
     private boolean areAnswered(List<Reader> readers) {
@@ -114,7 +132,7 @@ final class ReplicaReads {
 
     /** Goes on until the first read that fails or lacks data. */
     @SuppressWarnings("try") // close() may be interrupted, as when the run ends
-    private void read(Reader reader) {
+    private void read(Reader reader, IntSupplier asOf) {
         if (reader.pending.isEmpty()) {
             return;
         }
@@ -127,7 +145,7 @@ final class ReplicaReads {
                     return;
                 }
                 reader.error = "";
-                reader.stale = Optional.of(read).filter(any -> data.isMissingFrom(read, data.now(), done.value()));
+                reader.stale = Optional.of(read).filter(any -> data.isMissingFrom(read, asOf.getAsInt(), done.value()));
                 if (reader.stale.isPresent()) {
                     reader.lost = data.isMissingFrom(read, freshAsOf, done.value());
                     return;

@@ -7,6 +7,8 @@ import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.InjectsFaults;
 import dev.faultline.harness.fault.kind.action.ActionFault;
 import dev.faultline.harness.fault.kind.action.ActionKind;
+import dev.faultline.harness.fault.kind.membership.MemberRebuild;
+import dev.faultline.harness.fault.kind.membership.RebuildMember;
 import dev.faultline.harness.fault.kind.process.ResourceLimitHealer;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -81,6 +83,7 @@ public final class Faults {
             kinds.add(new ActionKind(action));
         }
         kinds.replaceAll(kind -> isNamedOnly(kind) ? adapted.get(OptInKinds.KINDS.indexOf(kind)) : kind);
+        kinds.replaceAll(kind -> MemberRebuild.adapt(kind, system));
         return List.copyOf(kinds);
     }
 
@@ -115,6 +118,9 @@ public final class Faults {
 
     /** The kind of a fault, also of an action; empty if it is neither built in nor a plug-in. */
     public static Optional<FaultKind> find(Fault fault) {
+        if (fault instanceof RebuildMember) {
+            return Optional.of(MemberRebuild.KIND);
+        }
         return fault instanceof ActionFault action ? Optional.of(action.ofKind()) : find(fault.kind());
     }
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.faultline.checkers.sanity.LogPatterns;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.harness.fault.crash.CrashSignScanner.Sign;
+import dev.faultline.harness.fault.kind.membership.RebuildOutcome;
 import dev.faultline.harness.fault.record.ExitTimes;
 import dev.faultline.harness.fault.record.FailedStarts;
 import dev.faultline.harness.secret.Placeholders;
@@ -106,6 +107,10 @@ public final class UserImageLogCheck {
     }
 
     private boolean counts(String node, Sign sign, long time) {
+        if (RebuildOutcome.hasFailed(faults, node)) {
+            return false; // Some servers refuse to join with a panic. The failed rebuild keeps the run from being
+            // VALID.
+        }
         return switch (sign.kind()) {
             case DEFECT -> true;
             case DEATH -> !isAtExit(node, time, true) || isAtExit(node, time, false);

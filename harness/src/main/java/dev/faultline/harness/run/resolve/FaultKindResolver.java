@@ -13,9 +13,11 @@ import dev.faultline.harness.fault.Share;
 import dev.faultline.harness.fault.catalogue.FaultRequest;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.kind.certificate.CertificateKind;
+import dev.faultline.harness.fault.kind.membership.MemberRebuild;
 import dev.faultline.harness.fault.kind.network.Lossy;
 import dev.faultline.harness.fault.kind.process.Killing;
 import dev.faultline.harness.option.WaitForFailover;
+import dev.faultline.harness.settings.InitialNodeNames;
 import dev.faultline.harness.settings.Setting;
 import dev.faultline.harness.settings.TestSettings;
 import dev.faultline.harness.system.SystemUnderTest;
@@ -165,7 +167,7 @@ record FaultKindResolver(TestSettings settings, SystemUnderTest system, int node
             throw OptionValueParser.unknown("--faults", "fault", name, names);
         }
         FaultKind kind = adapted(Faults.named(name, system));
-        requireCertificates("--faults", kind);
+        requireFitting("--faults", kind);
         List<String> clientShapes = system.ports().client().isEmpty() ? List.of() : kind.clientShapes();
         boolean onClients = shape == null
                 ? system instanceof ServesOneApplication && !clientShapes.isEmpty()
@@ -256,7 +258,11 @@ record FaultKindResolver(TestSettings settings, SystemUnderTest system, int node
         }
     }
 
-    void requireCertificates(String option, FaultKind kind) {
+    /** Refuses a kind that lacks something in this system, with the reason. */
+    void requireFitting(String option, FaultKind kind) {
+        MemberRebuild.obstacle(kind, system, InitialNodeNames.of(nodes)).ifPresent(obstacle -> {
+            throw new SettingException(option, kind.name() + ": " + obstacle);
+        });
         CertificateKind.requirement(kind, system, settings.get(Setting.OPTIONS)).ifPresent(missing -> {
             throw new SettingException(option, kind.name() + " needs " + missing);
         });

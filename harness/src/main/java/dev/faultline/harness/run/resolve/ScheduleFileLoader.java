@@ -34,7 +34,7 @@ record ScheduleFileLoader(Path file, FaultKindResolver selection) {
                 .unsupported(scheduled.stream().map(Scheduled::kind).distinct().toList());
         for (Scheduled fault : scheduled) {
             selection.requireInjected("--schedule", fault.kind());
-            selection.requireCertificates("--schedule", Faults.named(fault.kind(), selection.system()));
+            selection.requireFitting("--schedule", Faults.named(fault.kind(), selection.system()));
             FaultKindResolver.requireAvailable(
                     "--schedule: " + file + ": fault " + fault.number(),
                     fault.kind() + " " + fault.fault().shape(),

@@ -193,6 +193,7 @@ public final class LoadStage {
         participants.forEach(each -> each.faultsPlanned(run.faultsBegan));
         run.delay = faults.planClock()::delay;
         run.earlyIncidents.forEach(faults::addIncident);
+        participants.forEach(each -> each.memberReads().ifPresent(faults::awaitCatchUps));
         faults.awaitRequests(overdue::isEmpty);
         faults.afterRecovery(() -> {
             overdue.close(); // Final reads are costly, so a repeated one must not compete with its predecessor.

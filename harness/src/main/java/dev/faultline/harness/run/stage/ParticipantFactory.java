@@ -24,6 +24,7 @@ import dev.faultline.harness.drill.redundancy.SpareMembers;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.call.ReplicaLinks;
 import dev.faultline.harness.fault.kind.disk.DiskFault;
+import dev.faultline.harness.fault.kind.membership.MemberRebuild;
 import dev.faultline.harness.fault.kind.tier.TierFaultCatalog;
 import dev.faultline.harness.load.scripted.ScriptedWorkload;
 import dev.faultline.harness.run.resolve.FaultTimingOptions;
@@ -96,7 +97,7 @@ public final class ParticipantFactory {
         if (load.hasDeclaredClient() && load.readsWholeSet()) {
             all.add(new ListLengthSampler(run));
         }
-        if (test.settings().get(Setting.FINAL_FAILOVER)) {
+        if (test.settings().get(Setting.FINAL_FAILOVER) || MemberRebuild.in(test.plan())) {
             all.add(finalFailover(run));
         }
         // The probes come last, because a repeated write must not reach any check, log or assertion.
@@ -197,7 +198,17 @@ public final class ParticipantFactory {
                 test.workload().name(),
                 test.options());
         return new FinalFailover(new FinalFailover.Parts(
-                test, spares, kept.offset(), kept.data(), run.connections, run.folder, run.progress, run::isStopped));
+                test,
+                spares,
+                FaultTimingOptions.pace(
+                                test.settings(), test.system(), test.shape().nodes())
+                        .mayHit(),
+                kept.offset(),
+                kept.data(),
+                run.connections,
+                run.folder,
+                run.progress,
+                run::isStopped));
     }
 
     /** Stores which results the test requested of its participants, and which files the finished run has. */

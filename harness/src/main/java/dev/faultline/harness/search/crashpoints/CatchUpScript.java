@@ -1,14 +1,11 @@
 package dev.faultline.harness.search.crashpoints;
 
 import dev.faultline.harness.drill.redundancy.ReplicaGroup;
+import dev.faultline.harness.drill.redundancy.ReplicaReliance;
 import dev.faultline.harness.fault.trap.Lag;
 import dev.faultline.harness.fault.trap.Lag.Feature;
 import dev.faultline.harness.fault.trap.SecondFault;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -21,38 +18,23 @@ final class CatchUpScript {
 
     private final ReplicaGroup group;
     private final Members members;
+    private final ReplicaReliance reliance;
     private int mostHit;
-    private boolean hasLed;
 
     /** What the script does to the members of a group. */
-    interface Members {
-        /** The member that leads among those that are not away, if the system says so. */
-        Optional<String> leader();
-
-        /** Those that a fault keeps down or cut off. */
-        Set<String> away();
-
-        void kill(List<String> nodes);
-
+    interface Members extends ReplicaReliance.Members {
         void stopGracefully(String node);
 
         /** Breaks the replica's connections until it is brought back. */
         void cutOffReplica();
 
-        /** Heals the faults of these members, and does not wait until they serve. */
-        void bringBack(Collection<String> nodes);
-
         /** Gets this many writes acknowledged by the members that are not away. */
         void write(int count);
 
-        /** Reads the acknowledged writes from each member that is not away. */
-        void read();
-
-        /** The members that are not away must serve, although the quorum has been away. */
-        void expectService();
-
-        /** Brings all members back, waits for the recovery, reads and writes. */
-        void settle();
+        @Override
+        default void write() {
+            write(TrialSteps.WRITES);
+        }
     }
 
     /**
@@ -66,6 +48,7 @@ final class CatchUpScript {
     CatchUpScript(ReplicaGroup group, Members members) {
         this.group = group;
         this.members = members;
+        this.reliance = new ReplicaReliance(group, members);
         this.mostHit = group.mostHit();
     }
 
@@ -89,9 +72,8 @@ final class CatchUpScript {
                 && (!(lag.has(Feature.RESTART) || lag.has(Feature.CRASH)) || 2 + laggards <= mostHit);
     }
 
-    /** The first laggards are still behind when the other peers go. */
     boolean canLetLead() {
-        return Math.min(2 * group.spares(), group.peers().size()) <= mostHit;
+        return reliance.canLetLead(mostHit);
     }
 
     /**
@@ -100,7 +82,8 @@ final class CatchUpScript {
      * @param afterWrites is run when the peers have the missed writes, after their crash and before their graceful restart
      */
     Behind fallBehind(Lag lag, Runnable afterWrites) {
-        List<String> laggards = lag.has(Feature.LAGGARD) ? followersFirst().subList(0, 1) : List.of();
+        List<String> laggards =
+                lag.has(Feature.LAGGARD) ? reliance.followersFirst().subList(0, 1) : List.of();
         if (!laggards.isEmpty()) {
             members.kill(laggards);
             members.write(TrialSteps.WRITES);
@@ -118,7 +101,7 @@ final class CatchUpScript {
         if (lag.has(Feature.RESTART)) {
             restartPeers(some -> some.forEach(members::stopGracefully));
         }
-        List<String> peers = followersFirst();
+        List<String> peers = reliance.followersFirst();
         if (lag.has(Feature.ALONE)) {
             members.kill(peers.subList(0, group.spares() - laggards.size()));
         }
@@ -127,7 +110,7 @@ final class CatchUpScript {
 
     /** A restart of all peers at once costs only one election. A leader that stops first would wait for a successor. */
     private void restartPeers(Consumer<List<String>> stop) {
-        List<String> peers = followersFirst();
+        List<String> peers = reliance.followersFirst();
         int together = mostHit - members.away().size();
         for (int from = 0; from < peers.size(); from += together) {
             List<String> some = peers.subList(from, Math.min(peers.size(), from + together));
@@ -137,18 +120,9 @@ final class CatchUpScript {
         }
     }
 
-    /** The peers that are not away, with the leader last. */
-    private List<String> followersFirst() {
-        Optional<String> leader = members.leader();
-        return group.peers().stream()
-                .filter(node -> !members.away().contains(node))
-                .sorted(Comparator.comparing(node -> leader.equals(Optional.of(node))))
-                .toList();
-    }
-
     /**
      * Makes the cluster rely on the replica, whatever state its catch-up has left. A source that was killed stays away at first, because it
-     * would repair the replica. The restart comes last, because it may repair what is wrong only in memory.
+     * would repair the replica.
      */
     void dependOn(Behind behind) {
         members.bringBack(members.away().stream()
@@ -158,37 +132,10 @@ final class CatchUpScript {
         if (members.away().size() > group.spares()) {
             members.bringBack(behind.laggards());
         }
-        members.read();
-        members.write(TrialSteps.WRITES);
-        if (canLetLead()) {
-            letLead();
-        }
-        if (mostHit < group.members().size() && (canLetLead() || !members.away().isEmpty())) {
-            members.settle();
-        }
-        restartReplica();
+        reliance.dependOnReplica(mostHit);
     }
 
     void restartReplica() {
-        members.kill(List.of(group.replica()));
-        members.settle();
-    }
-
-    /**
-     * Leaves the replica as the only member with the latest writes, so that it must lead and the others must copy from it. Once that
-     * has worked, it must work after every catch-up.
-     */
-    private void letLead() {
-        members.kill(followersFirst().subList(0, group.spares() - members.away().size()));
-        List<String> behind = List.copyOf(members.away());
-        members.write(TrialSteps.WRITES);
-        List<String> current = followersFirst();
-        members.kill(current.subList(Math.max(0, current.size() - group.spares()), current.size()));
-        members.bringBack(behind);
-        if (hasLed) {
-            members.expectService();
-        }
-        members.read();
-        hasLed = true;
+        reliance.restartReplica();
     }
 }

@@ -25,7 +25,7 @@ public final class MembershipChange implements FaultKind {
 
     @Override
     public String about() {
-        return "a node leaves the cluster and later rejoins without data, a spare node joins for a while, or both";
+        return "a node leaves the cluster and later rejoins without data, a spare node joins for a while, or both; in a Compose file, a member is rebuilt without its data";
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class MembershipChange implements FaultKind {
                         "ReplaceMember", NAME, List.of("replace"), List.of("targets"), f -> new ReplaceMember(one(f))));
     }
 
-    private static SortedSet<String> one(Fields f) {
+    static SortedSet<String> one(Fields f) {
         SortedSet<String> nodes = f.nodes("targets");
         if (nodes.size() > 1) {
             throw f.wrong("targets", "must be one node, so that the others keep a quorum, not " + nodes.size());
