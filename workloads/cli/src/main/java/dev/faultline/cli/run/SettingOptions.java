@@ -138,19 +138,7 @@ final class SettingOptions {
                                 "Lets up to N random faults be active at once. To make particular kinds overlap, join them"
                                         + " with + in --faults, as in pause+slow. Default: ${DEFAULT-VALUE}.")
                         .type(int.class),
-                repeated(
-                        Setting.TRAP,
-                        "'FAULT EVENT'",
-                        "A fault that waits for a file call, as in 'kill first-write log.#'. The form is FAULT[@NODE] CALL FILE [N] [first-start]."
-                                + " The faults are kill, lose, torn, reorder, lose-strict, eio, full and delay. The calls are create, first-write, write,"
-                                + " sync, resize, rename and delete.",
-                        "'FAULT everywhere' searches all crash points. 'during WHAT' in place of first-start repeats one attempt of that search; WHAT is load, restart,"
-                                + " leader-change, recovery or an action.",
-                        "'every-catch-up' interrupts the catch-ups of a replica at each point. 'kill end of message 1 during catch-up-600+restart' interrupts one.",
-                        "'every-write' tries a race, a reset, a close and a kill at each write between tiers, and 'every-call' at each call. 'kill after api/postgres COMMIT' tries one.",
-                        "'race every-pair' races any two writes of a journey, and compares the outcome with their serial orders.",
-                        "'every-migration-call' kills the new version after each durable call of its start, and races two of its replicas. 'kill after app/db COMMIT 3 during upgrade' tries one.",
-                        "'kill log REGEX' kills a node that logs a match, and 'kill leader-change' a new leader. Repeat the option for several traps."),
+                trap(),
                 value(Setting.FIRST_FAULT, "TIME", "Lets the cluster work for this long before the first fault."),
                 flag(
                         Setting.FINAL_RESTART,
@@ -160,6 +148,22 @@ final class SettingOptions {
                         Setting.RAPID,
                         "Lets a fault come before the cluster has recovered from the last one. A node counts as hit until then,"
                                 + " and no more nodes are hit than --targets allows. Use it with --safety-only."));
+    }
+
+    private static OptionSpec.Builder trap() {
+        return repeated(
+                Setting.TRAP,
+                "'FAULT EVENT'",
+                "A fault that waits for a file call, as in 'kill first-write log.#'. The form is FAULT[@NODE] CALL FILE [N] [first-start]."
+                        + " The faults are kill, lose, torn, reorder, lose-strict, eio, full and delay. The calls are create, first-write, write,"
+                        + " sync, resize, rename and delete.",
+                "'FAULT everywhere' searches all crash points. 'during WHAT' in place of first-start repeats one attempt of that search; WHAT is load, restart,"
+                        + " leader-change, recovery or an action.",
+                "'every-catch-up' interrupts the catch-ups of a replica at each point. 'kill end of message 1 during catch-up-600+restart' interrupts one.",
+                "'every-write' tries a race, a reset, a close and a kill at each write between tiers, and 'every-call' at each call. 'kill after api/postgres COMMIT' tries one.",
+                "'race every-pair' races any two writes of a journey, and compares the outcome with their serial orders.",
+                "'every-migration-call' kills the new version after each durable call of its start, and races two of its replicas. 'kill after app/db COMMIT 3 during upgrade' tries one.",
+                "'kill log REGEX' kills a node that logs a match, and 'kill leader-change' a new leader. Repeat the option for several traps.");
     }
 
     private static List<OptionSpec.Builder> searches() {
