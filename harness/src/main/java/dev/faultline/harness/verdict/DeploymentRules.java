@@ -39,7 +39,7 @@ record DeploymentRules(SearchRecord search, DeploymentSeen seen, List<String> na
     /** These take the place of the claim's own rules. */
     List<Rule> rulesOf(Claim claim) {
         return switch (claim) {
-            case DATA -> List.of(Rule.required(this::check), InventoryRules::noFileIsLost);
+            case DATA -> List.of(Rule.required(this::check), RelayCoverageRule::check, InventoryRules::noFileIsLost);
             case HEALTHY_START ->
                 exempt("a search of a deployment compares with undisturbed samples, and sends no baseline");
             case FAULTS ->

@@ -12,6 +12,7 @@ import dev.faultline.harness.fault.trap.Traps;
 import dev.faultline.harness.generator.Generators;
 import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
+import dev.faultline.harness.search.callpoints.UnrelayedTraffic;
 import dev.faultline.harness.search.frame.DrawnOperations;
 import dev.faultline.harness.search.frame.OnDemandOperations;
 import dev.faultline.harness.search.frame.PreparedSearch;
@@ -85,11 +86,18 @@ public final class DeploymentSetup implements RunParticipant, SearchSetup {
         DeploymentSearch search = traps.interruptMigration()
                 ? migration(parts, generated, Guests.of(run.field().cluster()))
                 : new StagedDeployment(parts, versions.promisesSideBySide(), versions.promisesRollback());
+        Optional<UnrelayedTraffic> unrelayed = traps.interruptMigration()
+                ? Optional.of(new UnrelayedTraffic(run.field().cluster(), links))
+                : Optional.empty();
         return new PreparedSearch(
                 search,
                 Generators.phases(parts.operations(), run.ending().brief()),
                 () -> run.progress().elapsed().plusSeconds(run.progress().isOver() ? 0 : 1),
                 () -> {
+                    unrelayed.ifPresent(counted -> {
+                        counted.stop();
+                        counted.record(List.of(), links.tls()).write(folder);
+                    });
                     LoadWaitsRecord.ofSearch(run.progress().elapsed()).write(folder);
                     return search.record();
                 });

@@ -66,7 +66,7 @@ final class MigrationSearch extends DeploymentSearch {
 
     @Override
     void deploy() {
-        parts.progress().begin("keeping the old version's data");
+        parts.progress().begin("stopping the old version, and keeping its data");
         RepeatedUpgrade upgrade = new RepeatedUpgrade(parts, data, request.traffic, request.save);
         UndisturbedUpgrade undisturbed = upgrade.learn();
         usual = undisturbed;
@@ -138,6 +138,9 @@ final class MigrationSearch extends DeploymentSearch {
         }
         Remains first = result.remains().get();
         parts.progress().report(SearchProgress.REPEATING, first.kind().symptom + " " + trial.situation());
+        if (first.kind() == Remains.Kind.WRONG_DATA) {
+            parts.progress().waiting(parts.recoveryTime(), "the data to turn right (--recovery-time)");
+        }
         RepeatedUpgrade.Result again = upgrade.perform(trial.trap, undisturbed, parts.recoveryTime());
         if (again.remains().filter(second -> second.kind() == first.kind()).isPresent()) {
             proved.put(first.kind(), trial);

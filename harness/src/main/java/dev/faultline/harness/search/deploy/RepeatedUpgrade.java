@@ -1,6 +1,7 @@
 package dev.faultline.harness.search.deploy;
 
 import dev.faultline.checkers.journey.JourneyReply;
+import dev.faultline.harness.cluster.AllAtOnce;
 import dev.faultline.harness.fault.call.CallTraffic;
 import dev.faultline.harness.fault.call.CallTrap;
 import dev.faultline.harness.fault.call.DurableCall;
@@ -8,6 +9,7 @@ import dev.faultline.harness.search.deploy.StoredData.Question;
 import dev.faultline.harness.search.deploy.UndisturbedUpgrade.Sample;
 import dev.faultline.harness.search.frame.SearchEnded;
 import dev.faultline.harness.support.PhaseCounter;
+import dev.faultline.harness.system.version.DeployedContainer;
 import dev.faultline.harness.system.version.StackVersion;
 import dev.faultline.harness.system.version.StartOutcome;
 import java.time.Duration;
@@ -50,7 +52,9 @@ final class RepeatedUpgrade {
         this.data = data;
         this.traffic = traffic;
         stack = parts.stack();
-        stack.stop(stack.all());
+        stack.stop(stack.changed());
+        // A deployment would not stop the others, so their order does not matter.
+        AllAtOnce.each(stack.all(), DeployedContainer::stop);
         stack.replace(stack.changed(), StackVersion.NEW);
         restore = save.get();
     }
