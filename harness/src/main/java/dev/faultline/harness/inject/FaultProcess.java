@@ -10,6 +10,7 @@ import dev.faultline.harness.fault.Watch;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.kind.membership.MemberReads;
 import dev.faultline.harness.fault.kind.tier.TierFaultCatalog;
+import dev.faultline.harness.fault.kind.version.Upgrade;
 import dev.faultline.harness.fault.trigger.FaultPacing;
 import dev.faultline.harness.fault.trigger.OnDemandFaults;
 import dev.faultline.harness.fault.trigger.TriggerDispatcher;
@@ -291,6 +292,14 @@ public final class FaultProcess {
     public boolean isRecovered() {
         Recovery seen = records.recovery();
         return seen != null && seen.recoveredAt() != null;
+    }
+
+    /** Whether the latest fault is an upgrade whose heal has not ended. May be called from any thread. */
+    public boolean isUpgrading() {
+        List<FaultState> windows = records.windows();
+        return !windows.isEmpty()
+                && windows.get(windows.size() - 1).fault instanceof Upgrade
+                && records.times().lastHealed() == Long.MAX_VALUE;
     }
 
     private boolean isGradualActive() {

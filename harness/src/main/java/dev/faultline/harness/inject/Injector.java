@@ -17,6 +17,7 @@ import dev.faultline.harness.fault.kind.membership.EmptiedMembers;
 import dev.faultline.harness.fault.kind.membership.RebuildMember;
 import dev.faultline.harness.fault.kind.process.Kill;
 import dev.faultline.harness.fault.kind.process.UnsyncedKill;
+import dev.faultline.harness.fault.kind.version.Upgrade;
 import dev.faultline.harness.fault.trigger.TriggerDispatcher;
 import dev.faultline.harness.fault.trigger.TriggeredFault;
 import dev.faultline.harness.system.capability.ServesOneApplication;
@@ -207,6 +208,14 @@ final class Injector {
     }
 
     private InjectionResult begin(
+            PlanEntry planned, Fault drawn, List<String> leaders, @Nullable TriggeredFault firing) {
+        Optional<Fault> fitted =
+                drawn instanceof Upgrade upgrade ? upgrade.fittedTo(field, !active.isEmpty()) : Optional.of(drawn);
+        return fitted.map(fault -> beginFitted(planned, fault, leaders, firing))
+                .orElseGet(() -> InjectionResult.leftOut(planned, "its nodes already run the new version"));
+    }
+
+    private InjectionResult beginFitted(
             PlanEntry planned, Fault fault, List<String> leaders, @Nullable TriggeredFault firing) {
         Optional<String> conflict = active.conflict(fault);
         if (conflict.isPresent()) {

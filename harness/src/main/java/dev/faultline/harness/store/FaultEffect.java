@@ -19,5 +19,7 @@ public enum FaultEffect {
     /** It changes the clock of its targets, so the times that they report are wrong. */
     SHIFTS_CLOCK,
     /** It adds a replica to a service, or takes one away. */
-    CHANGES_REPLICAS
+    CHANGES_REPLICAS,
+    /** What it has changed may stay after its end, as with an upgrade or an action that has no heal. */
+    LEAVES_CHANGES
 }

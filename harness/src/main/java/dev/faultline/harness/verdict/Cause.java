@@ -28,6 +28,9 @@ public enum Cause {
             "Look for a lock, a connection or a row that the failed request has left behind. If that expires later, raise --recovery-time."),
     DEPLOYMENT_FAILED(
             "Read the wrong fields and the log lines in the report. Split a change that breaks the other version into several releases."),
+    UPGRADE_FAILED(
+            "Read the log of the version that failed. Split a change that breaks the other version into several releases. If a version"
+                    + " only starts slowly, raise x-faultline.starts-within."),
     MIGRATION_FAILED(
             "Read the statement and the log lines in the report. Commit each migration together with its record, or make it safe to repeat."),
     BAD_CRASH_IMAGE("Start the server on the kept image. Check that it claims to survive such a power failure."),
@@ -104,7 +107,7 @@ public enum Cause {
             SYSTEM, "Use a longer --recovery-time, or look in the logs for the reason why the system did not recover."),
     OUTAGE_AFTER_FAULTS(
             SYSTEM,
-            "The system did not serve as before although no fault was active. Look in the logs for the cause. If it needs longer to"
+            "The system no longer served as before. Look in the logs for the cause. If it needs longer to"
                     + " recover, raise --recovery-time. If the workload uses up a stock, make it last."),
     MEMBER_NOT_SERVING(
             SYSTEM,
@@ -148,6 +151,10 @@ public enum Cause {
             SETUP,
             "Check that the two versions differ in their schema, and that the new one migrates in a job or before it is ready."
                     + " A release without a migration does not need this test."),
+    UPGRADE_UNDECIDED(
+            TEST,
+            "If requests failed, read the logs of both versions. If there were too few, raise --rate or --fault-hold. The old version"
+                    + " must have acknowledged writes before the upgrade begins."),
     DEPLOYMENT_UNDECIDED(
             TEST,
             "Read the first tab of the report, and the logs of the last stage. If the search reached its time limit, raise --time-limit."

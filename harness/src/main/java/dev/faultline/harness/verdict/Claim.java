@@ -58,6 +58,7 @@ enum Claim {
                 Rule.ofWholeSearch(JourneyRules::check),
                 Rule.ofWholeSearch(CallPointRules::check),
                 Rule.ofWholeSearch(SearchRules::check),
+                UpgradeRules::claimsHeld,
                 RelayCoverageRule::check,
                 DeclaredSetRules::duplicates,
                 DataRules::everyKindSucceeded,
@@ -121,11 +122,11 @@ enum Claim {
 
     private static List<Rule> recoveryRules() {
         return List.of(
-                EvidenceTableRules.of(
+                LastingChanges.explaining(EvidenceTableRules.of(
                         Phase.HEALED,
                         Cause.OUTAGE_AFTER_FAULTS,
                         Rule.required(AvailabilityRules::recovered),
-                        Rule.required(RecoveryRule::check)),
+                        Rule.required(RecoveryRule::check))),
                 Rule.ofWholeSearch(StackFailureRules::noTrapLeftTheStackUnusable),
                 EvidenceTableRules::refusalsHadReasons,
                 OwnLoadRules::servedAgain,

@@ -52,7 +52,7 @@ record DeployClaimCoverage(DeploymentSeen seen) implements DeploymentCoverage {
         return seen.claims().stream().filter(result -> List.of(states).contains(result.state()));
     }
 
-    private static String question(ClaimResult result) {
+    static String question(ClaimResult result) {
         String reason = switch (result.state()) {
             case NOT_CLAIMED -> "the test does not claim it";
             case NOT_APPLICABLE -> "no changed service has several replicas";

@@ -44,6 +44,9 @@ final class ProgressInFaultsRule implements ProgressRule {
     /** A shorter fault leaves no time for an election. */
     static final long BRIEF_NANOS = 1_000_000_000;
 
+    /** A shorter time may fall between two requests. */
+    private static final long INSTANT_NANOS = 500_000_000;
+
     private final List<Demand> demands = new ArrayList<>();
     private final List<Demand> ofSegments;
     private final Topology topology;
@@ -103,12 +106,16 @@ final class ProgressInFaultsRule implements ProgressRule {
         String more = brief.size() == 1
                 ? ""
                 : ", or from then until the last of " + (brief.size() - 1) + " more short faults";
+        Window first = brief.get(0);
+        Window last = brief.get(brief.size() - 1);
+        // An action whose command outlasts its hold is proved only for an instant, but is at work in its whole window.
+        boolean instant = end(last) - start(first) < INSTANT_NANOS;
         return new Demand(
-                start(brief.get(0)),
-                end(brief.get(brief.size() - 1)),
+                instant ? first.injectStart() : start(first),
+                instant && last.healEnd() != null ? last.healEnd() : end(last),
                 majorities,
-                describe(brief.get(0)) + more,
-                brief.get(0).name());
+                describe(first) + more,
+                first.name());
     }
 
     @Override

@@ -64,8 +64,7 @@ final class UnexplainedErrorFinder {
                 ? Optional.empty()
                 : Optional.of(String.format(
                         Locale.ROOT,
-                        "no operation succeeded in the last %.1f s of the run, although no fault was active; the last"
-                                + " one ended with: %s",
+                        "no operation succeeded in the last %.1f s of the run; the last" + " one ended with: %s",
                         nanos / 1e9,
                         NeverSucceededExplainer.brief(last)));
     }

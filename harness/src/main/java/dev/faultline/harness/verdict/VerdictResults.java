@@ -7,6 +7,7 @@ import dev.faultline.checkers.verdict.Unknown;
 import dev.faultline.checkers.verdict.Valid;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.harness.fault.record.FailedStarts;
+import dev.faultline.harness.search.record.DeploymentWording;
 import dev.faultline.harness.search.record.StackFailure;
 import dev.faultline.harness.store.CheckResultRecord;
 import dev.faultline.harness.store.ClaimRecord.State;
@@ -40,6 +41,7 @@ public final class VerdictResults {
 
     /** After the workload's own, {@code verdict.json} lists these findings first. The first violation among them explains an INVALID. */
     private static final List<String> FIRST_FINDINGS = List.of(
+            DeploymentWording.DEPLOY,
             StackFailure.CRASH,
             CheckResultRecord.FINDING,
             FailedStarts.FINDING,

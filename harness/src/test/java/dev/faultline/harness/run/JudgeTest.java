@@ -338,6 +338,16 @@ class JudgeTest {
     }
 
     @Test
+    void culprits_after_an_action_without_a_heal_are_not_said_to_have_met_no_fault() throws IOException {
+        store(healthy().write(0, 2700, 2710, "d", 2), faults(Recorded.actionWithoutHeal()));
+        assertThat(judge(new NoTwos()).story())
+                .contains(
+                        "1 of these 2 operations came after F1 (swap on n3), which had ended at 2.000 s; its changes may"
+                                + " remain")
+                .noneMatch(line -> line.contains("no fault was active"));
+    }
+
+    @Test
     void a_lone_culprit_without_a_fault_is_told_so() throws IOException {
         store(new Recorded().write(0, 100, 110, "a", 2), faults(proved()));
         assertThat(judge(new NoTwos()).story()).contains("no fault was active at that time");

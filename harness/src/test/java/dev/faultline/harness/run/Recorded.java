@@ -4,12 +4,15 @@ import dev.faultline.checkers.history.Event;
 import dev.faultline.checkers.history.EventType;
 import dev.faultline.checkers.history.History;
 import dev.faultline.checkers.history.ProcessId;
+import dev.faultline.harness.fault.kind.action.ActionKind;
+import dev.faultline.harness.store.FaultTraits;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Recovery;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.RecordFixtures;
 import dev.faultline.harness.store.TestRecord;
+import dev.faultline.harness.system.Action;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -126,6 +129,33 @@ public final class Recorded {
 
     public static Window proved() {
         return window(PROOF, nanos(2000), List.of("n1", "n2"), null);
+    }
+
+    /** An action at the times of the usual fault. */
+    public static Window actionWithoutHeal() {
+        ActionKind kind = new ActionKind(Action.maintenance("swap", (node, cluster, timeout) -> "done"));
+        FaultTraits traits = new FaultTraits(
+                kind.noun(), kind.pluralNoun(), kind.processEffect(), false, false, List.of(), kind.effects("nodes"));
+        return new Window(
+                "F1",
+                "swap",
+                "one",
+                "swap on n3",
+                List.of("n3"),
+                List.of(),
+                List.of(),
+                List.of(),
+                NODES,
+                nanos(1000),
+                nanos(1050),
+                nanos(1900),
+                nanos(2000),
+                1,
+                PROOF,
+                null,
+                null,
+                traits,
+                List.of());
     }
 
     public static FaultsRecord faults(Window... windows) {

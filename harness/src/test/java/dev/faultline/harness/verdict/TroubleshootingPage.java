@@ -126,6 +126,10 @@ final class TroubleshootingPage {
             case UNUSABLE_AFTER_TRAP ->
                 "After a trap at a call, [new operations kept failing](../faults/call-points.md#crashes), also on a fresh stack.";
             case DEPLOYMENT_FAILED -> "A [claim of a deployment](verdicts.md#searches-of-a-deployment) failed.";
+            case UPGRADE_FAILED ->
+                "During an [upgrade](../faults/catalog.md#upgrade), a job or the new version failed, or the old version did where it must work.";
+            case UPGRADE_UNDECIDED ->
+                "The requests during an [upgrade](../faults/catalog.md#upgrade) neither showed nor refuted one of its claims.";
             case MIGRATION_FAILED ->
                 "After a kill or a second replica during its migration, the new version did not start, or its data was wrong.";
             case NO_MIGRATION -> "The upgrade made no durable call.";

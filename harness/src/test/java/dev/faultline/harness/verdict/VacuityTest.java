@@ -178,6 +178,17 @@ class VacuityTest {
                         "no operation succeeded during F1 (cut n3 | n1 n2), though n1 n2 kept running, each in a connected majority");
     }
 
+    @Test
+    void a_fault_that_is_proved_only_for_an_instant_needs_a_success_in_its_whole_window() {
+        Proof instant = new Proof(true, nanos(1800), nanos(1802), "the exit code", "0", Map.of());
+        FaultsRecord action = faults(window(instant, nanos(2000), MAJORITY, null));
+        Recorded served = new Recorded().write(0, 1200, 1240, "a", 1).read(1, 2100, 2110, "a", 1L);
+        Recorded silent = new Recorded().write(0, 100, 110, "a", 1).read(1, 2100, 2110, "a", 1L);
+
+        assertThat(causes(served, action)).isEmpty();
+        assertThat(causes(silent, action)).singleElement().asString().startsWith("no operation succeeded during F1");
+    }
+
     /** Kills of n3, each for 3 ms. */
     private static Window kill(int number, long atMillis) {
         Proof proof = new Proof(true, nanos(atMillis), nanos(atMillis + 3), "processes", "gone", Map.of());

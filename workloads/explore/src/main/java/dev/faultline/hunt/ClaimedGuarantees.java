@@ -14,6 +14,7 @@ import dev.faultline.harness.fault.Planned;
 import dev.faultline.harness.fault.catalogue.FaultRequest;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.kind.membership.MemberRebuild;
+import dev.faultline.harness.fault.kind.version.VersionChange;
 import dev.faultline.harness.fault.trap.TrapEffect;
 import dev.faultline.harness.fault.trap.Traps;
 import dev.faultline.harness.load.routing.RoutingMode;
@@ -30,6 +31,7 @@ import dev.faultline.harness.settings.Test;
 import dev.faultline.harness.settings.TestSettings;
 import dev.faultline.harness.system.NodeRange;
 import dev.faultline.harness.system.SystemUnderTest;
+import dev.faultline.harness.system.version.HasTwoVersions;
 import dev.faultline.harness.time.Seed;
 import dev.faultline.hunt.HuntScope.AllowedFault;
 import dev.faultline.hunt.HuntScope.Check;
@@ -394,6 +396,8 @@ public record ClaimedGuarantees(
                                 system, InitialNodeNames.of(system.nodes().preset()))
                                 .stream(),
                         possible.stream().filter("pod-delete"::equals),
+                        Stream.of(VersionChange.NAME)
+                                .filter(any -> system instanceof HasTwoVersions stack && stack.declaresUpgrade()),
                         maintenance.stream())
                 .flatMap(names -> names)
                 .toList();

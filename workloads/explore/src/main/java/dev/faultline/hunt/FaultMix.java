@@ -42,6 +42,7 @@ record FaultMix(
             case CRASHES -> crashes(own, turn, scope, dice);
             case CRASH_IMAGES, CRASH_POINTS, CATCH_UPS, TRIGGERS, AGED -> provoking(own, scope, dice);
             case FAILOVER, SEQUENCE -> failover(own, turn, targets, lessons.failoverHold(), dice);
+            case DEPLOYMENT -> deployment(own, turn, scope, dice);
             case MAINTENANCE -> maintenance(own, scope, dice);
             case MIX ->
                 new FaultMix(
@@ -127,6 +128,24 @@ record FaultMix(
                 interval,
                 1,
                 hold.plus(interval).plus(LEAD).multipliedBy(2));
+    }
+
+    /** Once each has run alone, an upgrade comes during a partition half of the time, and otherwise before or after another fault. */
+    private static FaultMix deployment(List<AllowedFault> own, int turn, HuntScope scope, Dice dice) {
+        AllowedFault change = own.get(turn % own.size());
+        List<AllowedFault> others = InjectionStyle.FAILOVER.faults(scope).stream()
+                .filter(fault -> !own.contains(fault))
+                .toList();
+        List<String> words = List.of(change.word());
+        if (turn >= own.size() && !others.isEmpty()) {
+            words = others.stream()
+                    .filter(fault -> change.isUpgrade() && fault.kind().blocksLinks())
+                    .findFirst()
+                    .filter(any -> dice.below(2) == 0)
+                    .map(cut -> List.of(cut.word() + "+" + change.word()))
+                    .orElseGet(() -> List.of(change.word(), dice.oneOf(others).word()));
+        }
+        return new FaultMix(words, scope.targets(), millis(2000, 4000, dice), millis(3000, 5000, dice), 1, CRASH_ROUND);
     }
 
     private static FaultMix maintenance(List<AllowedFault> actions, HuntScope scope, Dice dice) {

@@ -8,6 +8,7 @@ import dev.faultline.harness.fault.Aim;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.call.CallEffect;
 import dev.faultline.harness.fault.catalogue.FaultRequest;
+import dev.faultline.harness.fault.kind.version.VersionChange;
 import dev.faultline.harness.fault.trap.TrapEffect;
 import dev.faultline.harness.run.resolve.FaultTimingOptions;
 import dev.faultline.harness.settings.InitialNodeNames;
@@ -249,6 +250,11 @@ public record HuntScope(
         /** Whether it is of the kind with which traps and searches end a process. */
         boolean isKill() {
             return request().kind().equals(KILL.kind());
+        }
+
+        /** Whether it changes the system's version. A round has time for one, and must have stored data before it. */
+        boolean isUpgrade() {
+            return kind.name().equals(VersionChange.NAME);
         }
 
         /** Whether it may hit any member, and leaves that member without an answer to its peers. */

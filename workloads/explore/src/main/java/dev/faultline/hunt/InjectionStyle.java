@@ -20,6 +20,8 @@ enum InjectionStyle {
     CRASH_POINTS(1),
     /** Faults that last long enough for the other nodes to elect a new leader and go on. */
     FAILOVER(3),
+    /** The declared upgrade or the rebuild of a member: first alone, and then among other faults. */
+    DEPLOYMENT(3),
     /** A link dies or the leader lags, and the final failover then needs that link or node. */
     SEQUENCE(3),
     /** No faults and many clients: these find races between clients. */
@@ -99,6 +101,7 @@ enum InjectionStyle {
     /** The allowed faults that are characteristic of this style. */
     List<AllowedFault> faults(HuntScope scope) {
         return scope.faults().stream()
+                .filter(fault -> !fault.isUpgrade() || this == DEPLOYMENT)
                 .filter(fault -> scope.testsCluster() ? usesOnCluster(fault, scope) : uses(fault))
                 .toList();
     }
@@ -131,6 +134,7 @@ enum InjectionStyle {
                 fault.kind().blocksLinks() || effect == ProcessEffect.KILLED || effect == ProcessEffect.PAUSED;
             case NO_FAULTS, CALL_POINTS, LINKS -> false;
             case MAINTENANCE -> fault.maintenance();
+            case DEPLOYMENT -> fault.isUpgrade() || fault.kind().shapes().contains(List.of("rebuild"));
             case MIX, OVERLAP, GUIDED -> true;
         };
     }

@@ -7,6 +7,7 @@ import dev.faultline.harness.client.Registers;
 import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.catalogue.Faults;
+import dev.faultline.harness.fault.kind.version.VersionChange;
 import dev.faultline.harness.image.Systems;
 import dev.faultline.harness.option.Amounts;
 import dev.faultline.harness.run.TestBuilder;
@@ -92,6 +93,29 @@ class RoundPlannerTest {
         assertThat(new TierRoundPlanner(scope, scope.checks(), budget).next(TestSettings.DEFAULTS, budget))
                 .map(plan -> plan.settings().get(Setting.TIME_LIMIT))
                 .contains(budget);
+    }
+
+    @Test
+    void an_upgrade_has_rounds_of_its_own_and_runs_alone_before_it_meets_other_faults() {
+        HuntScope base = Hunts.withTraps(false);
+        List<HuntScope.AllowedFault> faults = new ArrayList<>(base.faults());
+        faults.add(new HuntScope.AllowedFault("upgrade", new VersionChange(), false, true));
+        HuntScope scope = new HuntScope(
+                base.system(),
+                base.checks(),
+                faults,
+                base.targets(),
+                base.nodeCounts(),
+                List.of(),
+                base.reach(),
+                false);
+
+        List<String> withUpgrade = values(plan(scope, 1, 60), "--faults").stream()
+                .filter(words -> words.contains("upgrade"))
+                .toList();
+
+        assertThat(withUpgrade).startsWith("upgrade").contains("partition+upgrade");
+        assertThat(InjectionStyle.CRASHES.faults(scope)).noneMatch(HuntScope.AllowedFault::isUpgrade);
     }
 
     private static List<String> values(List<List<String>> rounds, String option) {

@@ -10,6 +10,7 @@ import dev.faultline.harness.fault.kind.action.ActionKind;
 import dev.faultline.harness.fault.kind.membership.MemberRebuild;
 import dev.faultline.harness.fault.kind.membership.RebuildMember;
 import dev.faultline.harness.fault.kind.process.ResourceLimitHealer;
+import dev.faultline.harness.fault.kind.version.VersionChange;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.system.SystemUnderTest;
 import java.util.ArrayList;
@@ -84,6 +85,7 @@ public final class Faults {
         }
         kinds.replaceAll(kind -> isNamedOnly(kind) ? adapted.get(OptInKinds.KINDS.indexOf(kind)) : kind);
         kinds.replaceAll(kind -> MemberRebuild.adapt(kind, system));
+        kinds.replaceAll(kind -> VersionChange.adapt(kind, system));
         return List.copyOf(kinds);
     }
 

@@ -50,7 +50,7 @@ final class SummarySentences {
             Map.entry("never-served", "a node or a kind of request was never served"),
             Map.entry("no-progress", "the system did not serve during a fault"),
             Map.entry("may-be-stale", "data was missing that may only be late"),
-            Map.entry("outage-after-faults", "the system did not serve as before although no fault was active"),
+            Map.entry("outage-after-faults", "the system no longer served as before"),
             Map.entry("member-not-serving", "a member behind the entry no longer answers"),
             Map.entry("backup-lags", "the backup lacks most of the writes"),
             Map.entry("group-not-reached", "the probe may not reach the whole system"),

@@ -16,6 +16,7 @@ import dev.faultline.harness.fault.kind.certificate.CertificateKind;
 import dev.faultline.harness.fault.kind.membership.MemberRebuild;
 import dev.faultline.harness.fault.kind.network.Lossy;
 import dev.faultline.harness.fault.kind.process.Killing;
+import dev.faultline.harness.fault.kind.version.VersionChange;
 import dev.faultline.harness.option.WaitForFailover;
 import dev.faultline.harness.settings.InitialNodeNames;
 import dev.faultline.harness.settings.Setting;
@@ -47,13 +48,23 @@ record FaultKindResolver(TestSettings settings, SystemUnderTest system, int node
         return Stream.concat(defaults.stream(), Faults.actions(system).stream())
                 .filter(kind -> kind.possibleOn(system) && injected.test(kind.name()) && nodes >= kind.nodesMin())
                 .filter(kind -> unsupported.of(kind).isEmpty() && limit(kind) > 0)
+                .map(kind -> VersionChange.adapt(kind, system))
                 .map(unsupported::without)
                 .map(this::held)
                 .toList();
     }
 
-    /** The maximum number of faults of a kind, if an option lists them. */
+    /** The maximum number of faults of a kind in a plan. */
     int limit(FaultKind kind) {
+        return upgradeCheck(kind).map(StackUpgradeCheck::limit).orElseGet(() -> listed(kind));
+    }
+
+    Optional<StackUpgradeCheck> upgradeCheck(FaultKind kind) {
+        return StackUpgradeCheck.of(kind, system, settings);
+    }
+
+    /** The number of faults of a kind, if an option lists them. */
+    private int listed(FaultKind kind) {
         return kind.listedBy()
                 .map(option -> OptionValueParser.list(
                                 settings.get(Setting.OPTIONS).getOrDefault(option, ""))
@@ -64,7 +75,7 @@ record FaultKindResolver(TestSettings settings, SystemUnderTest system, int node
     /** Rejects an option that lists faults of a kind that the test does not inject. */
     void requireUse(List<String> chosen) {
         for (FaultKind kind : Faults.available()) {
-            if (kind.listedBy().isPresent() && limit(kind) > 0 && !chosen.contains(kind.name())) {
+            if (kind.listedBy().isPresent() && listed(kind) > 0 && !chosen.contains(kind.name())) {
                 throw SettingException.withoutColon(
                         "--option", kind.listedBy().get() + ": applies only to --faults " + kind.name());
             }
@@ -260,6 +271,7 @@ record FaultKindResolver(TestSettings settings, SystemUnderTest system, int node
 
     /** Refuses a kind that lacks something in this system, with the reason. */
     void requireFitting(String option, FaultKind kind) {
+        upgradeCheck(kind).ifPresent(check -> check.requireSecondVersion(option));
         MemberRebuild.obstacle(kind, system, InitialNodeNames.of(nodes)).ifPresent(obstacle -> {
             throw new SettingException(option, kind.name() + ": " + obstacle);
         });

@@ -50,7 +50,8 @@ record ScheduleFileLoader(Path file, FaultKindResolver selection) {
         selection.requireUse(all);
         for (FaultKind kind : Faults.available()) {
             int count = Collections.frequency(all, kind.name());
-            if (count > selection.limit(kind)) {
+            // The groups of a stack may be upgraded one after another.
+            if (count > selection.limit(kind) && selection.upgradeCheck(kind).isEmpty()) {
                 throw new IllegalArgumentException("--schedule: " + file + " has " + count + " of kind " + kind.name()
                         + ", and --option " + kind.listedBy().orElse("") + " lists " + selection.limit(kind));
             }

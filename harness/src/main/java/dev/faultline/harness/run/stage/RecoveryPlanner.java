@@ -87,7 +87,9 @@ final class RecoveryPlanner implements ClosingWindows.Surroundings {
         return ServiceReadMixer.of(
                 writes,
                 new ServiceReadMixer.Setup(
-                        test.clientShape().nodes(), () -> lastHeal() != Long.MAX_VALUE, timeout::current));
+                        test.clientShape().nodes(),
+                        () -> lastHeal() != Long.MAX_VALUE || faults.isUpgrading(),
+                        timeout::current));
     }
 
     /** The final restart begins only once the system serves again. */

@@ -44,7 +44,7 @@ record ServiceReadMixer(Setup setup, Generator writes, int writesToGo, boolean r
     /** Reads stop if this many in a row took a quarter of the timeout, and the length of the list explains that. */
     private static final int LONG_READS_MAX = 2;
 
-    /** @param quiet whether no fault is active */
+    /** @param quiet whether no fault is active, or only an upgrade, during which both versions must serve reads */
     record Setup(int nodes, BooleanSupplier quiet, Supplier<Duration> timeout) {}
 
     /**

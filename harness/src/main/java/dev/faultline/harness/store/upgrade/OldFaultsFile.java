@@ -32,6 +32,7 @@ public final class OldFaultsFile {
     private static final Map<String, FaultEffect> EFFECTS_BY_KIND = Map.of(
             "disk", FaultEffect.ACTS_ON_DISK,
             "clock", FaultEffect.SHIFTS_CLOCK,
+            "upgrade", FaultEffect.LEAVES_CHANGES,
             "scale", FaultEffect.CHANGES_REPLICAS,
             "pod-scale", FaultEffect.CHANGES_REPLICAS);
 

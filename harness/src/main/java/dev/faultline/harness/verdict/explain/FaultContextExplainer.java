@@ -7,6 +7,7 @@ import dev.faultline.checkers.verdict.Cited;
 import dev.faultline.checkers.verdict.Witness;
 import dev.faultline.harness.store.Clause;
 import dev.faultline.harness.store.Clause.Role;
+import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import java.util.ArrayList;
@@ -90,20 +91,34 @@ final class FaultContextExplainer {
         if (free.isEmpty() || windows.isEmpty()) {
             return Optional.empty();
         }
-        String count = culprits.size() == 1
-                ? "no fault was active at that time"
-                : "no fault was active during " + (free.size() == culprits.size() ? "any" : free.size()) + " of these "
-                        + culprits.size() + " operations";
         long first = free.get(0).invokedAt();
-        return Optional.of(count
-                + windows.stream()
-                        .filter(window -> healed(window) <= first)
-                        .reduce((earlier, later) -> healed(later) >= healed(earlier) ? later : earlier)
-                        .map(window -> (free.size() == 1 ? ", at " : ", the first at ")
-                                + LinearizabilityExplainer.seconds(first)
-                                + " s, after " + window.name() + " (" + window.summary() + ") had been healed at "
-                                + LinearizabilityExplainer.seconds(healed(window)) + " s")
-                        .orElse(""));
+        Optional<Window> previous = windows.stream()
+                .filter(window -> healed(window) <= first)
+                .reduce((earlier, later) -> healed(later) >= healed(earlier) ? later : earlier);
+        return Optional.of(previous.filter(window -> window.has(FaultEffect.LEAVES_CHANGES))
+                .map(window -> afterChange(window, free.size()))
+                .orElseGet(() -> withoutFault(free.size())
+                        + previous.map(window -> afterHeal(window, free.size(), first))
+                                .orElse("")));
+    }
+
+    private String withoutFault(int free) {
+        return culprits.size() == 1
+                ? "no fault was active at that time"
+                : "no fault was active during " + (free == culprits.size() ? "any" : free) + " of these "
+                        + culprits.size() + " operations";
+    }
+
+    private static String afterHeal(Window window, int free, long first) {
+        return (free == 1 ? ", at " : ", the first at ") + LinearizabilityExplainer.seconds(first) + " s, after "
+                + window.name() + " (" + window.summary() + ") had been healed at "
+                + LinearizabilityExplainer.seconds(healed(window)) + " s";
+    }
+
+    private String afterChange(Window window, int free) {
+        return (culprits.size() == 1 ? "that was" : free + " of these " + culprits.size() + " operations came")
+                + " after " + window.name() + " (" + window.summary() + "), which had ended at "
+                + LinearizabilityExplainer.seconds(healed(window)) + " s; its changes may remain";
     }
 
     /** The end of the heal, or the largest time if the fault was never healed. */

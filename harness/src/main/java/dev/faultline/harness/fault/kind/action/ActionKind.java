@@ -4,6 +4,7 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Form;
 import dev.faultline.harness.fault.Target;
+import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.system.Action;
 import dev.faultline.harness.time.Dice;
@@ -72,6 +73,11 @@ public record ActionKind(Action action) implements FaultKind {
     @Override
     public ProcessEffect processEffect() {
         return action.stopsNode() ? ProcessEffect.RESTARTED : ProcessEffect.NONE;
+    }
+
+    @Override
+    public List<FaultEffect> effects(String shape) {
+        return action.heal().isEmpty() ? List.of(FaultEffect.LEAVES_CHANGES) : List.of();
     }
 
     @Override

@@ -5,9 +5,11 @@ import dev.faultline.harness.fault.Fault;
 import dev.faultline.harness.fault.FaultKind;
 import dev.faultline.harness.fault.Form;
 import dev.faultline.harness.fault.Site;
+import dev.faultline.harness.store.FaultEffect;
 import dev.faultline.harness.store.ProcessEffect;
 import dev.faultline.harness.system.SystemUnderTest;
 import dev.faultline.harness.system.Upgradable;
+import dev.faultline.harness.system.version.HasTwoVersions;
 import dev.faultline.harness.time.Dice;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +19,33 @@ import java.util.TreeSet;
 
 /** The cluster changes to another version, one node at a time, on the data that it has. */
 public final class VersionChange implements FaultKind {
+    /** The name of this kind. */
     public static final String NAME = "upgrade";
+
+    private final boolean ofWholeStack;
+
+    public VersionChange() {
+        this(false);
+    }
+
+    private VersionChange(boolean ofWholeStack) {
+        this.ofWholeStack = ofWholeStack;
+    }
+
+    /** In a stack with two versions, an upgrade without a target of its own changes all groups. Other kinds stay as they are. */
+    public static FaultKind adapt(FaultKind kind, SystemUnderTest system) {
+        return kind instanceof VersionChange && system instanceof HasTwoVersions ? new VersionChange(true) : kind;
+    }
+
+    @Override
+    public boolean knowsGroups() {
+        return ofWholeStack;
+    }
+
+    @Override
+    public List<FaultEffect> effects(String shape) {
+        return List.of(FaultEffect.LEAVES_CHANGES);
+    }
 
     @Override
     public String name() {
@@ -26,7 +54,7 @@ public final class VersionChange implements FaultKind {
 
     @Override
     public String about() {
-        return "the nodes are restarted one by one with the program of another image, and later downgraded if the system allows it";
+        return "the nodes change to a new version one by one, and later back if the system allows it";
     }
 
     @Override
@@ -56,7 +84,7 @@ public final class VersionChange implements FaultKind {
 
     @Override
     public boolean possibleOn(SystemUnderTest system) {
-        return system instanceof Upgradable;
+        return system instanceof Upgradable || system instanceof HasTwoVersions;
     }
 
     /** Upgrades all nodes regardless of the targets, because a mixed-version cluster is only a transitional state. */
@@ -65,7 +93,7 @@ public final class VersionChange implements FaultKind {
         return new Upgrade(new TreeSet<>(nodes));
     }
 
-    /** Upgrades only the first target's group, because an image applies to a single group. */
+    /** Upgrades only the first target's group, because an image applies to a single group, and a user may aim at one. */
     @Override
     public Fault draw(String shape, Site site, Dice dice) {
         List<String> group = site.topology()

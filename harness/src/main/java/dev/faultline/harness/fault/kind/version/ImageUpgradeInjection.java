@@ -5,7 +5,12 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
+import dev.faultline.harness.fault.kind.process.Revival;
 import dev.faultline.harness.system.Upgradable;
+import dev.faultline.harness.system.version.DeployedContainer;
+import dev.faultline.harness.system.version.StackVersion;
+import dev.faultline.harness.time.Await;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +20,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A rolling upgrade, which is complete when the injection returns. It is proved by the versions that the nodes report
+ * The rolling upgrade of an {@link Upgradable} system, which is complete when the injection returns. It is proved by the versions that the nodes report
  * before, during and after the fault. The heal downgrades only after the last listed image or a failed upgrade.
  * Otherwise the next upgrade continues from the new version.
  */
-final class UpgradeInjection implements Injection {
+final class ImageUpgradeInjection implements Injection {
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(200);
+
     private final Field field;
     private final Upgradable system;
-    private final RollingImageSwitch change;
+    private final RollingSwitch rollingSwitch;
     private final List<Node> nodes;
-    private final String first;
     private final String image;
     private final boolean last;
     private final SortedMap<String, String> before;
@@ -36,12 +43,11 @@ final class UpgradeInjection implements Injection {
     private long to;
 
     /** @throws IllegalStateException when the list has no further image */
-    UpgradeInjection(Field field, SortedSet<String> targets) {
+    ImageUpgradeInjection(Field field, SortedSet<String> targets) {
         this.field = field;
         this.system = (Upgradable) field.system();
-        this.change = new RollingImageSwitch(field);
         this.nodes = targets.stream().map(field.cluster()::node).toList();
-        this.first = system.program(nodes.get(0));
+        String first = system.program(nodes.get(0));
         List<String> images = OptionValueParser.list(field.options().get(Upgradable.UPGRADE_TO));
         int next = images.indexOf(first) + 1;
         if (next >= images.size()) {
@@ -49,16 +55,40 @@ final class UpgradeInjection implements Injection {
         }
         this.image = images.get(next);
         this.last = next == images.size() - 1;
+        List<DeployedContainer> programs = nodes.stream()
+                .<DeployedContainer>map(node -> new UpgradableNode(field, node, first, image))
+                .toList();
+        this.rollingSwitch = new RollingSwitch(field, List.of(new ReplicaSet(programs, false, true)));
         this.before = versions();
         this.from = field.clock().nanos();
         try {
             system.hindrance(nodes.get(0), image).ifPresent(why -> {
                 throw new IllegalStateException(why);
             });
-            change.to(image, nodes);
+            switchTo(StackVersion.NEW);
         } catch (RuntimeException e) {
             // Do not throw: some nodes may have been upgraded, and the heal needs their previous version.
             failure = String.valueOf(e.getMessage());
+        }
+    }
+
+    /** @throws IllegalStateException if a node does not restart, or the cluster does not recover or converge */
+    private void switchTo(StackVersion version) {
+        rollingSwitch
+                .to(
+                        version,
+                        (set, node, unrecovered) -> unrecovered.ifPresent(problem -> {
+                            throw new IllegalStateException(
+                                    "the cluster does not recover after the change of " + node + ": " + problem);
+                        }))
+                .ifPresent(start -> {
+                    throw new IllegalStateException(start.outcome().sentence());
+                });
+        if (nodes.size() == field.cluster().nodes().size()
+                && field.others().active().isEmpty()
+                && !Await.until(
+                        field.clock(), field.timeout(SETTLE_TIMEOUT), POLL, () -> system.hasSettled(field.cluster()))) {
+            throw new IllegalStateException("the cluster does not converge on the version that its nodes run");
         }
     }
 
@@ -80,15 +110,21 @@ final class UpgradeInjection implements Injection {
         if (last || !failure.isEmpty()) {
             stays = before.values().stream()
                     .findFirst()
-                    .map(version ->
-                            system.prepareReturn(field.cluster(), version).orElse(""))
+                    .map(this::prepareReturn)
                     .orElse("no node had reported its version");
             if (stays.isEmpty()) {
-                change.to(first, nodes);
+                switchTo(StackVersion.OLD);
             }
         }
-        change.startWhereNoneRuns(nodes);
+        new Revival(field).startWhereNoneRuns(nodes);
         after = versions();
+    }
+
+    /** Why the nodes cannot be downgraded; empty if they can. A node that is cut off would miss the preparation. */
+    private String prepareReturn(String version) {
+        return field.others().active().isEmpty()
+                ? system.prepareReturn(field.cluster(), version).orElse("")
+                : "other faults are active";
     }
 
     @Override

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-class UpgradeInjectionTest {
+class ImageUpgradeInjectionTest {
     private final StagedCluster cluster = new StagedCluster(3);
 
     private Evidence upgraded(String... images) {
         Options options =
                 Options.resolve(Upgradable.versions(), Map.of(Upgradable.UPGRADE_TO, String.join(",", images)));
         Field field = new Field(cluster, cluster.system, options, cluster.clock);
-        UpgradeInjection injection = new UpgradeInjection(field, new TreeSet<>(cluster.names()));
+        ImageUpgradeInjection injection = new ImageUpgradeInjection(field, new TreeSet<>(cluster.names()));
         cluster.clock.pass(Duration.ofSeconds(5));
         injection.observe();
         injection.heal();
@@ -71,7 +71,7 @@ class UpgradeInjectionTest {
         cluster.system.stuck = "n2";
         Evidence evidence = upgraded("db:2", "db:3");
         assertThat(evidence.proved()).isFalse();
-        assertThat(evidence.summary()).contains("{n1=2, n3=1} with", "was started on n2 but does not answer");
+        assertThat(evidence.summary()).contains("{n1=2, n3=1} with", "n2 was not ready within");
         assertThat(told()).containsOnly("1");
     }
 

@@ -1,0 +1,39 @@
+package dev.faultline.harness.fault.kind.version;
+
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.system.version.DeployedContainer;
+import dev.faultline.harness.system.version.StackVersion;
+import java.util.List;
+
+/**
+ * The containers that do the same work and change their version in one step of an upgrade: the changed members of a
+ * group, the replicas of a service that is no node, or a job.
+ *
+ * @param rolls whether they are replaced one at a time; otherwise all of them stop before the first new one starts
+ */
+record ReplicaSet(List<DeployedContainer> containers, boolean isJob, boolean rolls) {
+    ReplicaSet {
+        containers = List.copyOf(containers);
+    }
+
+    List<DeployedContainer> on(StackVersion version) {
+        return containers.stream()
+                .filter(container -> container.version() == version && container.exists())
+                .toList();
+    }
+
+    boolean isMixed() {
+        return !on(StackVersion.OLD).isEmpty() && !on(StackVersion.NEW).isEmpty();
+    }
+
+    List<String> nodes() {
+        return nodesOf(containers);
+    }
+
+    static List<String> nodesOf(List<DeployedContainer> containers) {
+        return containers.stream()
+                .flatMap(container -> container.node().stream())
+                .map(Node::name)
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+services:
+  migrate:
+    environment: {RELEASE: "${NEXT:-add-column}"}
+  api:
+    environment: {RELEASE: "${NEXT:-add-column}"}
