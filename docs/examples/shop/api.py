@@ -5,11 +5,14 @@ import json
 import os
 from http.client import HTTPConnection
 
+import migration
 import prices
 from stores import SCHEMA, database, redis, retry, sql
 from web import Reply, Request, serve
 
 DEFECT = os.environ["DEFECT"]
+STORES_CENTS = os.environ.get("RELEASE") == "2"
+SCALE = 100 if STORES_CENTS else 1
 
 
 def place_order(ref: int, key: str) -> None:
@@ -47,15 +50,17 @@ def route(request: Request) -> Reply:
         case "GET", ["receipts"]:
             return 200, [ref for (ref,) in sql("select ref from receipts")]
         case "PUT", ["items", item]:
-            prices.write(int(item), request.body["price"])
+            prices.write(int(item), request.body["price"] * SCALE)
             return 200, request.body
         case "GET", ["items", item]:
             price = prices.read(int(item))
-            return 404 if price is None else 200, {"price": price}
+            return (404, None) if price is None else (200, {"price": price // SCALE})
         case "GET", ["stale"]:
             return 200, prices.stale_items()
     return 404, None
 
 
 retry(sql, SCHEMA)
+if STORES_CENTS:
+    retry(migration.convert_prices)
 serve(route)

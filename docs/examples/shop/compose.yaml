@@ -1,9 +1,10 @@
 # A shop that is sound unless DEFECT names one of these mistakes:
 #
-#   charge-then-record      api.py      A repeated order can be charged twice.
-#   commit-then-publish     api.py      A crash after the commit loses the receipt.
-#   pop-then-register       worker.py   A broken connection to Redis loses the receipt.
-#   write-then-invalidate   prices.py   A crash after the write leaves an old price in the cache.
+#   charge-then-record      api.py         A repeated order can be charged twice.
+#   commit-then-publish     api.py         A crash after the commit loses the receipt.
+#   pop-then-register       worker.py      A broken connection to Redis loses the receipt.
+#   write-then-invalidate   prices.py      A crash after the write leaves an old price in the cache.
+#   migrate-then-record     migration.py   A crash during the upgrade to next.yaml converts the prices twice.
 #
 # Without an image registry, set BASE to the Debian 12 image that `./faultline demo shop` prints.
 x-tier: &tier
@@ -52,11 +53,24 @@ x-faultline:
     register:
       read: {request: "GET /items/{key}", result: /price, absent: 404}
       write: 'PUT /items/{key} {"price": {value}}'
+    journey:
+      steps:
+        - {name: set-price, request: 'PUT /items/{fresh} {"price": 25}'}
+        - {name: get-price, request: "GET /items/{fresh}"}
   checks:
     no cached price is stale: {when: eventually, request: GET /stale, expect: no /0}
   recovery-time: 15s
+  upgrade: {to: next.yaml}
   tests:
     survives-every-write: {trap: every-write}
     survives-every-call: {trap: every-call, nightly-only: true}
     no-double-charge: {workload: set, trap: "race before api/payments POST /charges"}
     no-lost-orders: {workload: set, faults: [kill@api, kill@postgres], time-limit: 20s}
+    survives-deploy: {workload: journey, faults: [upgrade]}
+    survives-migration: {workload: journey, trap: every-migration-call, nightly-only: true}
+    detects-repeated-migration:
+      workload: journey
+      trap: kill after api/postgres UPDATE items during upgrade
+      env: {DEFECT: migrate-then-record}
+      symptom: "migration: wrong data"
+      nightly-only: true

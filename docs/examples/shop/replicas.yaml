@@ -8,6 +8,7 @@ services:
 
 x-faultline:
   entry: nginx
+  upgrade: {to: next.yaml, side-by-side: false}  # An old API would take cents for whole amounts.
   groups:
     nginx: {port: 80, calls: [api]}
     api: {port: 8000, quorum: 1, calls: [postgres, redis, payments]}

@@ -12,7 +12,8 @@ SCHEMA = """select pg_advisory_xact_lock(1);
     create table if not exists orders(ref bigint, key text unique);
     create table if not exists outbox(ref bigint);
     create table if not exists receipts(ref bigint primary key);
-    create table if not exists items(id bigint primary key, price bigint, version bigint)"""
+    create table if not exists items(id bigint primary key, price bigint, version bigint);
+    create table if not exists migrations(name text)"""
 
 redis = Redis("redis", socket_timeout=30)
 idle: list[psycopg.Connection] = []

@@ -1,6 +1,8 @@
 """A minimal JSON server on port 8000."""
 
 import json
+import signal
+import sys
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -42,4 +44,5 @@ def serve(route: Callable[[Request], Reply]) -> None:
     class Server(ThreadingHTTPServer):
         request_queue_size = 512
 
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit())  # Process 1 would ignore it.
     Server(("", 8000), Handler).serve_forever()

@@ -1,6 +1,8 @@
 """The shop's worker. It moves jobs from the outbox to a queue in Redis, and writes a receipt for each."""
 
 import os
+import signal
+import sys
 import threading
 import time
 
@@ -34,6 +36,7 @@ def write_receipts() -> None:
             redis.lrem("active", 1, job)
 
 
+signal.signal(signal.SIGTERM, lambda *_: sys.exit())  # Process 1 would ignore it.
 retry(sql, SCHEMA)
 threading.Thread(target=retry, args=[drain_outbox], daemon=True).start()
 retry(write_receipts)

@@ -5,7 +5,6 @@ import dev.faultline.cli.console.ExitCode;
 import dev.faultline.cli.console.PathFormat;
 import dev.faultline.cli.options.ResultsOption;
 import dev.faultline.docker.DockerSource;
-import dev.faultline.harness.fault.trap.TrapSpec.CallSearch;
 import dev.faultline.harness.fault.trap.Traps;
 import dev.faultline.harness.option.Words;
 import dev.faultline.harness.run.console.Console;
@@ -90,10 +89,59 @@ public final class DemoCommand implements Callable<Integer> {
         }
     }
 
+    /** The demonstrations in the manual's shop, each of a search that finds one of its defects. */
+    private enum ShopDefect {
+        CHARGE(
+                "shop",
+                "The shop has an API, a worker, PostgreSQL, Redis and a payment stub. It looks an order up,"
+                        + " charges it and then stores it. Faultline disturbs each of its writes in turn.",
+                "charge-then-record",
+                "set",
+                "every-write",
+                "The fixed shop passes the order's idempotency key to the payment provider."
+                        + " This command tries the guilty call on it:",
+                "no-double-charge"),
+        MIGRATION(
+                "migration",
+                "The shop's next version converts its prices to cents when it starts, and then records that it has."
+                        + " Faultline fills the old version, and kills the new one after each durable call of its start.",
+                "migrate-then-record",
+                "journey",
+                "every-migration-call",
+                "The fixed migration does both in one transaction. This command repeats the search on it:",
+                "survives-migration");
+
+        private final String example;
+        private final String introduction;
+        private final String defect;
+        private final String workload;
+        private final String trap;
+        private final String fix;
+        private final String testOfFix;
+
+        ShopDefect(
+                String example,
+                String introduction,
+                String defect,
+                String workload,
+                String trap,
+                String fix,
+                String testOfFix) {
+            this.example = example;
+            this.introduction = introduction;
+            this.defect = defect;
+            this.workload = workload;
+            this.trap = trap;
+            this.fix = fix;
+            this.testOfFix = testOfFix;
+        }
+    }
+
     @Parameters(
             arity = "0..1",
             paramLabel = "EXAMPLE",
-            description = "With shop, the demo finds a double charge in the shop of docs/examples, which needs Docker.")
+            description = "With shop, the demo finds a double charge in the shop of docs/examples, and with migration,"
+                    + " prices that its next version converts twice. Both need Docker.")
     @Nullable
     String example;
 
@@ -130,10 +178,8 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (example != null) {
-            if (!example.equals("shop")) {
-                throw OptionValueParser.unknown("EXAMPLE", "example", example, List.of("shop"));
-            }
-            return inShop();
+            return inShop(OptionValueParser.lookUp(
+                    "EXAMPLE", "example", example, Words.byName(List.of(ShopDefect.values()), shown -> shown.example)));
         }
         if (system != null) {
             DemoSystem shown = OptionValueParser.lookUp(
@@ -175,32 +221,30 @@ public final class DemoCommand implements Callable<Integer> {
         return run.execute(run.options.seed());
     }
 
-    /** Searches the calls of the manual's example, and returns 0 if that finds its double charge. */
-    private int inShop() throws InterruptedException {
+    /** Searches the calls of the manual's example, and returns 0 if that finds the defect. */
+    private int inShop(ShopDefect shown) throws InterruptedException {
         if (system != null || (provider != null && chosen().equals("sim"))) {
             throw new IllegalArgumentException((system == null ? "--provider" : "--system")
                     + ": the shop is a system of its own, and runs only in Docker; remove the option");
         }
         String file = PathFormat.fromTop(shopFile());
-        console.sentence("The shop has an API, a worker, PostgreSQL, Redis and a payment stub. It looks an order up,"
-                + " charges it and then stores it. Faultline disturbs each of its writes in turn.");
+        console.sentence(shown.introduction);
         console.line("");
         String base = baseImage();
-        RunCommand run = run(TestSettings.DEFAULTS.with(Setting.TRAP, Traps.of(CallSearch.EVERY_WRITE)));
+        RunCommand run = run(TestSettings.DEFAULTS.with(Setting.TRAP, Traps.parse(List.of(shown.trap))));
         run.options.seed = seed;
         run.options.system = file;
-        run.options.variables = Map.of("BASE", base, "DEFECT", "charge-then-record");
-        run.options.useWorkload("set");
+        run.options.variables = Map.of("BASE", base, "DEFECT", shown.defect);
+        run.options.useWorkload(shown.workload);
         run.prepare();
         int code = run.execute(run.options.seed());
         if (code != ExitCode.INVALID) {
             return code == ExitCode.VALID ? ExitCode.INVALID : code;
         }
         console.line("");
-        console.sentence("The fixed shop passes the order's idempotency key to the payment provider."
-                + " This command tries the guilty call on it:");
+        console.sentence(shown.fix);
         console.line(new RecordedVariables(Map.of("BASE", base, "DEFECT", "none"), Set.of(), Set.of())
-                .around(ShellQuoting.words(List.of(PathFormat.program(), "run", file, "no-double-charge"))));
+                .around(ShellQuoting.words(List.of(PathFormat.program(), "run", file, shown.testOfFix))));
         return ExitCode.VALID;
     }
 
