@@ -7,6 +7,7 @@ import dev.faultline.compose.ComposeFileQueries;
 import dev.faultline.compose.ComposeSystem;
 import dev.faultline.compose.ObservedSection;
 import dev.faultline.compose.Section;
+import dev.faultline.compose.UpgradeSection;
 import dev.faultline.compose.init.StackObserver;
 import dev.faultline.compose.init.UnresolvedProbePath;
 import dev.faultline.compose.journey.DerivedClients;
@@ -114,6 +115,9 @@ public final class InitCommand implements Callable<Integer> {
     Path java;
 
     @Mixin
+    UpgradeInit upgrade = new UpgradeInit();
+
+    @Mixin
     KubernetesInit kubernetes = new KubernetesInit();
 
     @Mixin
@@ -126,6 +130,49 @@ public final class InitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         classPath.load();
+        rejectCombinations();
+        if (java != null) {
+            return project(java);
+        }
+        if (schema) {
+            System.out.println(SettingsSchema.of(classPath).toPrettyString());
+            return ExitCode.VALID;
+        }
+        findFile();
+        boolean manifests = InitSettingsDraft.appliesTo(file);
+        if (manifests && requests != null) {
+            throw new IllegalArgumentException("--requests: applies only to a Compose file");
+        }
+        if (manifests && upgrade.option().isPresent()) {
+            throw new IllegalArgumentException(upgrade.option().get() + ": applies only to a Compose file");
+        }
+        kubernetes.validate(manifests, observe);
+        if (manifests) {
+            if (check) {
+                throw new IllegalArgumentException(
+                        "--check: applies only to a Compose file; for manifests, use --observe --context NAME");
+            }
+            return observe ? kubernetes.observe(file, paths, classPath) : kubernetes.guess(file);
+        }
+        Optional<UpgradeSection> versions = upgrade.section(file);
+        if (observe || requests != null) {
+            return observe(versions);
+        }
+        if (versions.isPresent()) {
+            return addUpgrade(versions.get());
+        }
+        if (check) {
+            return check();
+        }
+        String added = write();
+        if (added.contains("# Guess:") || added.contains(UnresolvedProbePath.PLACEHOLDER)) {
+            System.out.println("recommended: " + PathFormat.command("init --observe ") + file
+                    + " starts the services, and replaces these guesses with what it sees");
+        }
+        return next(added, false);
+    }
+
+    private void rejectCombinations() {
         if (check && (schema || java != null)) {
             throw new IllegalArgumentException("--check: cannot be combined with --schema or --java");
         }
@@ -141,38 +188,19 @@ public final class InitCommand implements Callable<Integer> {
         if (!observe && !paths.isEmpty()) {
             throw new IllegalArgumentException("--path: applies only with --observe");
         }
-        if (java != null) {
-            return project(java);
+        if (upgrade.option().isPresent() && (schema || java != null)) {
+            throw new IllegalArgumentException(upgrade.option().get() + ": cannot be combined with --schema or --java");
         }
-        if (schema) {
-            System.out.println(SettingsSchema.of(classPath).toPrettyString());
-            return ExitCode.VALID;
+    }
+
+    /** Adds the tests of a deployment to a section that is there already. */
+    private int addUpgrade(UpgradeSection section) throws IOException, InterruptedException {
+        if (!ComposeFileQueries.hasSection(file, file.toString(), System.getenv())) {
+            throw new IllegalArgumentException(upgrade.option().orElseThrow() + ": " + file
+                    + " has no x-faultline section yet; add --requests FILE or --observe");
         }
-        findFile();
-        boolean manifests = InitSettingsDraft.appliesTo(file);
-        if (manifests && requests != null) {
-            throw new IllegalArgumentException("--requests: applies only to a Compose file");
-        }
-        kubernetes.validate(manifests, observe);
-        if (manifests) {
-            if (check) {
-                throw new IllegalArgumentException(
-                        "--check: applies only to a Compose file; for manifests, use --observe --context NAME");
-            }
-            return observe ? kubernetes.observe(file, paths, classPath) : kubernetes.guess(file);
-        }
-        if (observe || requests != null) {
-            return observe();
-        }
-        if (check) {
-            return check();
-        }
-        String added = write();
-        if (added.contains("# Guess:") || added.contains(UnresolvedProbePath.PLACEHOLDER)) {
-            System.out.println("recommended: " + PathFormat.command("init --observe ") + file
-                    + " starts the services, and replaces these guesses with what it sees");
-        }
-        return next(added, false);
+        int code = UpgradeInit.add(section, file, classPath);
+        return code != ExitCode.VALID ? code : check ? check() : next("", true);
     }
 
     /** For a missing file, the command writes an example, which must not stand in for the user's system by mistake. */
@@ -206,7 +234,7 @@ public final class InitCommand implements Callable<Integer> {
         return ExitCode.VALID;
     }
 
-    private int observe() throws IOException, InterruptedException {
+    private int observe(Optional<UpgradeSection> versions) throws IOException, InterruptedException {
         ObservedSection section = new ObservedSection(
                 file, System.getenv(), paths, Optional.ofNullable(requests), Optional.ofNullable(write));
         PrivateVariables variables = new PrivateVariables(section.folder());
@@ -239,7 +267,7 @@ public final class InitCommand implements Callable<Integer> {
             print("not written to " + file + ", which has a section of yours:", text);
             System.out.println(
                     "next: copy the settings that you want, or delete your section and run this command again");
-            return check ? check() : ExitCode.VALID;
+            return versions.isPresent() ? addUpgrade(versions.get()) : check ? check() : ExitCode.VALID;
         }
         print("written to " + file + ":", text);
         Optional<DerivedJourney> journey = observer.derived().flatMap(DerivedClients::journey);
@@ -256,7 +284,10 @@ public final class InitCommand implements Callable<Integer> {
             System.out.println("the journey's tests skip the broken steps; follow their comments in " + file
                     + ", and try the repair with " + PathFormat.command("init --check ") + file);
         }
-        return check ? check() : next(text, observer.hasRequest());
+        if (versions.isPresent()) {
+            code = UpgradeInit.add(versions.get(), file, classPath);
+        }
+        return code != ExitCode.VALID ? code : check ? check() : next(text, observer.hasRequest());
     }
 
     private static void warnIfLong(RequestFile recording, TestDurations durations) {

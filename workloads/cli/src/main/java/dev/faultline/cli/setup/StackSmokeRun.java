@@ -343,15 +343,19 @@ final class StackSmokeRun {
                 return; // The temporary directory is removed at the same time, so the run cannot store its files.
             }
             if (!report.isInspected()) {
-                // There was no cluster, so the message is all that is known. It must not name files that are not kept.
-                throw e instanceof ProviderException && e.getCause() instanceof StartException start
-                        ? new ProviderException(
-                                start.failure().reason() + start.failure().excerpt(), e)
-                        : e;
+                throw withoutPathsOfLogs(e); // There was no cluster, so the message is all that is known.
             }
             // The report shows the last lines of the logs itself, and their files are not kept.
             report.startFailed(StartFailure.of(e).summary());
         }
+    }
+
+    /** The message of a failed start must not name files that are not kept. */
+    static RuntimeException withoutPathsOfLogs(RuntimeException e) {
+        return e instanceof ProviderException && e.getCause() instanceof StartException start
+                ? new ProviderException(
+                        start.failure().reason() + start.failure().excerpt(), e)
+                : e;
     }
 
     private void print(FenceReport fence) {
