@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.harness.report.Report;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.system.version.StackVersion;
-import dev.faultline.harness.system.version.VersionTimeline;
-import dev.faultline.harness.system.version.VersionTimeline.Change;
+import dev.faultline.harness.system.version.record.VersionTimeline;
+import dev.faultline.harness.system.version.record.VersionTimeline.Change;
 import dev.faultline.harness.verdict.record.Diagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class DeploymentReportTest {
                 null,
                 container.equals("migrate"),
                 !container.equals("db"),
-                version,
+                version == StackVersion.NEW,
                 image,
                 seconds * SECOND);
     }
@@ -59,13 +59,14 @@ class DeploymentReportTest {
                         "COMMIT of UPDATE prices",
                         kill(2),
                         "&lt;b&gt;120000&lt;/b&gt;",
-                        "survives-kill-after-commit-in-migration",
+                        "survives-kill-after-app-db-commit-2-during-upgrade",
                         "Stuck lock",
                         "&lt;script&gt;alert(1)",
                         "The migration from shop:1 to shop:2",
                         "COMMIT of UPDATE lock",
                         ">stuck lock<",
                         ">passed<",
+                        "COMMIT of UPDATE prices",
                         ">wrong data<",
                         ">not reached<",
                         "Keep this test in CI")
@@ -87,7 +88,7 @@ class DeploymentReportTest {
     void the_heading_of_a_valid_search_claims_no_more_than_its_verdict() throws IOException {
         assertThat(page(ofMigration("PASSED NOT_SELECTED PASSED", "").run()))
                 .contains("id=\"reason\">From shop:1 to shop:2: killed after 2 of 3 durable calls")
-                .doesNotContain("No check found a violation");
+                .doesNotContain("No check found a violation", "requested but not injected");
     }
 
     @Test

@@ -13,6 +13,8 @@ import dev.faultline.harness.store.Clause;
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
+import dev.faultline.harness.store.launch.LaunchRecord;
+import dev.faultline.harness.store.launch.RegressionTestPrinter;
 import dev.faultline.harness.store.view.Symptoms;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,7 +100,7 @@ class DeploymentRulesTest {
                 .containsExactly(
                         "a kill after 1 of 3 durable calls",
                         "two replicas at 1 of 3 durable calls",
-                        "1 trial whose call did not come (race before app/db COMMIT 2 during upgrade)",
+                        "1 trial whose call did not come (race before app/db COMMIT 3 during upgrade)",
                         "large tables and their locks");
     }
 
@@ -156,6 +158,15 @@ class DeploymentRulesTest {
 
         assertThat(Symptoms.ofDoubts(Json.read(new RunFolder(directory).verdict(), VerdictRecord.class)))
                 .isEmpty();
+    }
+
+    @Test
+    void a_printed_test_is_named_after_its_trap_and_expects_no_failure() {
+        LaunchRecord launch = LaunchRecord.ofWords(List.of("faultline", "run", "--expect", "invalid"));
+
+        assertThat(RegressionTestPrinter.printForUpgrade(kill(2), "journey", launch))
+                .isEqualTo("survives-kill-after-app-db-commit-2-during-upgrade: {workload: journey, trap: \"" + kill(2)
+                        + "\"}");
     }
 
     @Test

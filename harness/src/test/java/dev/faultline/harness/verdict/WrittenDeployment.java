@@ -69,7 +69,8 @@ final class WrittenDeployment {
         WrittenDeployment written = new WrittenDeployment();
         written.add("kill", "after", kills);
         List<DurableCall> calls = IntStream.range(0, written.trials.size())
-                .mapToObj(i -> new DurableCall(written.trials.get(i).point(), STATEMENTS.get(i)))
+                .mapToObj(i -> new DurableCall(
+                        written.trials.get(i).point(), "before app/db COMMIT " + (i + 2), STATEMENTS.get(i)))
                 .toList();
         written.add("race", "before", races);
         written.migration = new Migration(calls, 2400, !races.isEmpty());
@@ -82,7 +83,8 @@ final class WrittenDeployment {
     }
 
     private void add(String effect, String side, String outcomes) {
-        int call = 0;
+        // A request that gets no durable reply counts only among the points before calls.
+        int call = side.equals("before") ? 1 : 0;
         for (String outcome : outcomes.isEmpty() ? new String[0] : outcomes.split(" ")) {
             String point = side + " app/db COMMIT " + ++call;
             List<String> trap = List.of(effect + " " + point + " during upgrade");

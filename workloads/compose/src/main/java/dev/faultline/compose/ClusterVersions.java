@@ -3,7 +3,7 @@ package dev.faultline.compose;
 import dev.faultline.compose.service.Service;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.system.version.StackVersion;
-import dev.faultline.harness.system.version.VersionTimeline;
+import dev.faultline.harness.system.version.record.VersionTimeline;
 import dev.faultline.harness.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ final class ClusterVersions {
                     node,
                     plan.order().isJob(service),
                     isChanged(service),
-                    version,
+                    version == StackVersion.NEW,
                     image,
                     clock.nanos()));
         }

@@ -5,7 +5,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.system.version.DeployedContainer;
 import dev.faultline.harness.system.version.Deployment;
 import dev.faultline.harness.system.version.StackVersion;
-import dev.faultline.harness.system.version.VersionTimeline;
+import dev.faultline.harness.system.version.record.VersionTimeline;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package dev.faultline.harness.report.chart;
 
 import dev.faultline.harness.report.parts.Shown;
 import dev.faultline.harness.report.stored.ReportInput;
+import dev.faultline.harness.search.record.DeploymentSeen;
+import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.store.FaultsRecord;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.ProcessEffect;
@@ -34,6 +36,12 @@ record FaultBand(
 
     static FaultBand of(ReportInput run, FaultSpan span, boolean guilty) {
         Window fault = span.fault();
+        // A search of a deployment is one fault on all nodes, and only the rows of the versions show which of them
+        // changed.
+        boolean spansSearch = fault.kind().equals("upgrade")
+                && run.optionalFile(SearchRecord::file, SearchRecord.class)
+                        .filter(search -> search.is(DeploymentSeen.class))
+                        .isPresent();
         List<String> linked =
                 fault.links().stream().flatMap(List::stream).distinct().toList();
         return new FaultBand(
@@ -57,7 +65,9 @@ record FaultBand(
                 Stream.concat(fault.targets().stream(), linked.stream())
                         .distinct()
                         .toList(),
-                span.tookEffect() ? effects(span, linked, run.test().nodes().size()) : List.of(),
+                span.tookEffect() && !spansSearch
+                        ? effects(span, linked, run.test().nodes().size())
+                        : List.of(),
                 guilty);
     }
 

@@ -3,9 +3,8 @@ package dev.faultline.harness.report.chart;
 import dev.faultline.harness.report.chart.TimelineBarRows.BarRow;
 import dev.faultline.harness.report.parts.Figures;
 import dev.faultline.harness.report.parts.Shown;
-import dev.faultline.harness.system.version.StackVersion;
-import dev.faultline.harness.system.version.VersionTimeline;
-import dev.faultline.harness.system.version.VersionTimeline.Change;
+import dev.faultline.harness.system.version.record.VersionTimeline;
+import dev.faultline.harness.system.version.record.VersionTimeline.Change;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -57,7 +56,7 @@ record VersionLanes(List<BarRow> rows, List<Swatch> legend) {
             long from = Math.max(0, change.nanos());
             long to = i + 1 < changes.size() ? Math.min(end, changes.get(i + 1).nanos()) : end;
             if (from < to && !change.image().isEmpty()) {
-                bars.add(Bar.of(look(rank(change, changes)), from, to, word(change.version()) + ", " + change.image()));
+                bars.add(Bar.of(look(rank(change, changes)), from, to, word(change.isNew()) + ", " + change.image()));
             }
         }
         return bars;
@@ -66,11 +65,11 @@ record VersionLanes(List<BarRow> rows, List<Swatch> legend) {
     /** Zero for the old version. A built-in system may go through several new ones, which are numbered from one. */
     private static int rank(Change change, List<Change> ofContainer) {
         List<String> newImages = ofContainer.stream()
-                .filter(other -> other.version() == StackVersion.NEW)
+                .filter(Change::isNew)
                 .map(Change::image)
                 .distinct()
                 .toList();
-        return change.version() == StackVersion.OLD ? 0 : 1 + newImages.indexOf(change.image());
+        return change.isNew() ? 1 + newImages.indexOf(change.image()) : 0;
     }
 
     /** Versions that differ only in commands or variables go by their names. */
@@ -79,8 +78,7 @@ record VersionLanes(List<BarRow> rows, List<Swatch> legend) {
         List<Swatch> legend = new ArrayList<>();
         images.forEach((rank, names) -> {
             String name = rank == 0 ? timeline.oldVersion() : timeline.newVersion();
-            String label = word(rank == 0 ? StackVersion.OLD : StackVersion.NEW) + " version: "
-                    + (sameImages ? name : String.join(", ", names));
+            String label = word(rank > 0) + " version: " + (sameImages ? name : String.join(", ", names));
             legend.add(new Swatch(look(rank), Shown.cut(label, CHARS_MAX)));
         });
         return legend;
@@ -90,7 +88,7 @@ record VersionLanes(List<BarRow> rows, List<Swatch> legend) {
         return "version v" + rank % COLOURS;
     }
 
-    private static String word(StackVersion version) {
-        return version == StackVersion.OLD ? "old" : "new";
+    private static String word(boolean isNew) {
+        return isNew ? "new" : "old";
     }
 }

@@ -11,7 +11,8 @@ import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.store.StoryRecord;
 import dev.faultline.harness.store.load.ReplyLog;
 import dev.faultline.harness.support.files.UncheckedIo;
-import dev.faultline.harness.system.version.VersionTimeline;
+import dev.faultline.harness.system.version.record.ProgramSwitch;
+import dev.faultline.harness.system.version.record.VersionTimeline;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -78,6 +79,7 @@ public final class ViewerData {
         data.put(
                 "versions",
                 run.optionalFile(VersionTimeline::file, VersionTimeline.class)
+                        .or(() -> ProgramSwitch.timelineOf(run.faults()))
                         .map(versions -> VersionLanes.of(versions, end))
                         .orElse(VersionLanes.NONE));
         data.put("rows", new TimelineBarRows(run, end).rows());

@@ -11,7 +11,7 @@ import dev.faultline.harness.search.record.DeploymentSeen.Migration;
 import dev.faultline.harness.search.record.Trial;
 import dev.faultline.harness.search.record.Trial.Outcome;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -107,21 +107,27 @@ record MigrationCallTable(Migration migration, List<Trial> trials, List<Failure>
     }
 
     private List<Row> rows() {
-        Map<String, Row> rows = new LinkedHashMap<>();
-        int number = 0;
-        for (DurableCall durable : migration.calls()) {
-            String call = callOf(durable.point());
-            rows.putIfAbsent(call, new Row(Integer.toString(++number), call, durable.statement(), new ArrayList<>()));
+        List<Row> rows = new ArrayList<>();
+        Map<String, Row> byPoint = new HashMap<>();
+        for (DurableCall call : migration.calls()) {
+            Row row = new Row(
+                    Integer.toString(rows.size() + 1), callOf(call.point()), call.statement(), new ArrayList<>());
+            rows.add(row);
+            byPoint.put(call.point(), row);
+            byPoint.put(call.pointBefore(), row);
         }
         for (Trial trial : trials) {
-            rows.computeIfAbsent(callOf(trial.point()), call -> new Row("", call, "", new ArrayList<>()))
-                    .trials
-                    .add(trial);
+            Row row = byPoint.get(trial.point());
+            if (row == null) {
+                rows.add(new Row("", trial.point(), "", List.of(trial)));
+            } else {
+                row.trials.add(trial);
+            }
         }
-        return List.copyOf(rows.values());
+        return rows;
     }
 
-    /** A kill comes after its call and a race before it, so their points differ in the first word. */
+    /** Without the word "after". */
     private static String callOf(String point) {
         return point.substring(point.indexOf(' ') + 1);
     }

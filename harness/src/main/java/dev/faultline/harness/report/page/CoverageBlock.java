@@ -1,6 +1,7 @@
 package dev.faultline.harness.report.page;
 
 import dev.faultline.harness.report.chart.FaultSpan;
+import dev.faultline.harness.report.fault.DeploymentBlock;
 import dev.faultline.harness.report.fault.FaultImpact;
 import dev.faultline.harness.report.parts.Figures;
 import dev.faultline.harness.report.parts.Html;
@@ -43,7 +44,7 @@ record CoverageBlock(ReportInput run, List<FaultSpan> faults) {
                         + (keys == 0 ? "" : " on " + Figures.count(keys, "key", "keys")) + " from "
                         + Figures.count(run.test().concurrency(), "client", "clients")
                         + ". A run is VALID only if every check below passes."
-                        + (run.test().safetyOnly()
+                        + (run.test().safetyOnly() && DeploymentBlock.of(run).isEmpty()
                                 ? " Operations had to succeed in at least a fifth of the gaps between faults. They did not have to succeed during faults."
                                 : ""));
         html.open("table", "class", "stackable").open("tbody");

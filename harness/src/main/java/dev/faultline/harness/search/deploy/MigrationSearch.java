@@ -187,7 +187,7 @@ final class MigrationSearch extends DeploymentSearch {
                 new DeploymentSeen.Migration(
                         calls.stream()
                                 .map(call -> new DeploymentSeen.DurableCall(
-                                        call.after().text(), call.statement()))
+                                        call.after().text(), call.before().text(), call.statement()))
                                 .toList(),
                         undisturbed.map(one -> one.startTime().toMillis()).orElse(0L),
                         calls.stream().anyMatch(call -> hasReplica(call.after().caller()))),

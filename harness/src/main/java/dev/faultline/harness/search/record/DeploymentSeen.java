@@ -59,9 +59,10 @@ public record DeploymentSeen(
      * A call that makes a change permanent.
      *
      * @param point as in {@link Trial#point}, such as {@code after api/db COMMIT 3}
+     * @param pointBefore that of its request, at which a race holds it; its number may be another
      * @param statement what it makes permanent, such as {@code COMMIT of UPDATE notes}
      */
-    public record DurableCall(String point, String statement) {}
+    public record DurableCall(String point, String pointBefore, String statement) {}
 
     /**
      * Something that went wrong in the same way each time.

@@ -29,6 +29,9 @@ public final class FaultsLeftOut {
     /** @param faults all faults of the run */
     public static Optional<String> warning(
             RunFolder folder, TestRecord test, FaultsRecord faults, VerdictRecord verdict) {
+        if (SearchRecord.read(folder, DeploymentSeen.class).isPresent()) {
+            return Optional.empty(); // All its trials are one fault, and its verdict lists those that were left out.
+        }
         List<String> kinds = new ArrayList<>(test.faults());
         kinds.removeAll(faults.faults().stream().map(FaultsRecord.Window::kind).toList());
         if (kinds.contains("disk")

@@ -70,8 +70,10 @@ public final class RegressionTestPrinter {
             return print(trap, workload, launch);
         }
         ObjectNode keys = keys(trap, workload, launch);
-        keys.remove(KNOWN); // The search may mute this very symptom, and then the test would not fail.
-        return entry(name(trap) + "-in-migration", keys);
+        // The search may mute this very symptom or expect another, but this test must fail until the migration is
+        // fixed.
+        keys.remove(List.of(KNOWN, "symptom", "expect"));
+        return entry("survives-" + trap.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"), keys);
     }
 
     /** The same for the example of a finding. A race that has finished its journey is repeated in that way. */

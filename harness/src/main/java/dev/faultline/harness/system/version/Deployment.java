@@ -1,5 +1,6 @@
 package dev.faultline.harness.system.version;
 
+import dev.faultline.harness.system.version.record.VersionTimeline;
 import java.util.List;
 import java.util.Set;
 

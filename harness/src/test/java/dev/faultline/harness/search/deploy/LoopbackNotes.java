@@ -18,7 +18,7 @@ import dev.faultline.harness.system.version.ContainerProof;
 import dev.faultline.harness.system.version.DeployedContainer;
 import dev.faultline.harness.system.version.Deployment;
 import dev.faultline.harness.system.version.StackVersion;
-import dev.faultline.harness.system.version.VersionTimeline;
+import dev.faultline.harness.system.version.record.VersionTimeline;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.io.IOException;

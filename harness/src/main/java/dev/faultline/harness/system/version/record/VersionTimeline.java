@@ -1,4 +1,4 @@
-package dev.faultline.harness.system.version;
+package dev.faultline.harness.system.version.record;
 
 import dev.faultline.harness.store.Json;
 import dev.faultline.harness.store.RunFolder;
@@ -21,6 +21,7 @@ public record VersionTimeline(String oldVersion, String newVersion, List<Change>
      * @param container such as {@code api-2}
      * @param node such as {@code n2}; null for a job, and for another service that is no node
      * @param isChanged whether the versions differ in its service
+     * @param isNew whether it has got the new version
      * @param image the image's name; empty if this version lacks the service
      * @param nanos the time in the history; negative before the load
      */
@@ -30,11 +31,11 @@ public record VersionTimeline(String oldVersion, String newVersion, List<Change>
             @Nullable String node,
             boolean isJob,
             boolean isChanged,
-            StackVersion version,
+            boolean isNew,
             String image,
             long nanos) {
         Change earlierBy(long origin) {
-            return new Change(container, service, node, isJob, isChanged, version, image, nanos - origin);
+            return new Change(container, service, node, isJob, isChanged, isNew, image, nanos - origin);
         }
     }
 
