@@ -9,6 +9,7 @@ import dev.faultline.harness.fault.kind.process.Revival;
 import dev.faultline.harness.system.Upgradable;
 import dev.faultline.harness.system.version.DeployedContainer;
 import dev.faultline.harness.system.version.StackVersion;
+import dev.faultline.harness.system.version.record.ProgramSwitch;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The rolling upgrade of an {@link Upgradable} system, which is complete when the injection returns. It is proved by the versions that the nodes report
@@ -36,6 +38,7 @@ final class ImageUpgradeInjection implements Injection {
     private final boolean last;
     private final SortedMap<String, String> before;
     private final long from;
+    private final List<Map<String, Object>> switches = new CopyOnWriteArrayList<>();
     private SortedMap<String, String> meanwhile = new TreeMap<>();
     private SortedMap<String, String> after = new TreeMap<>();
     private String failure = "";
@@ -56,7 +59,7 @@ final class ImageUpgradeInjection implements Injection {
         this.image = images.get(next);
         this.last = next == images.size() - 1;
         List<DeployedContainer> programs = nodes.stream()
-                .<DeployedContainer>map(node -> new UpgradableNode(field, node, first, image))
+                .<DeployedContainer>map(node -> new UpgradableNode(field, node, first, image, this::note))
                 .toList();
         this.rollingSwitch = new RollingSwitch(field, List.of(new ReplicaSet(programs, false, true)));
         this.before = versions();
@@ -90,6 +93,10 @@ final class ImageUpgradeInjection implements Injection {
                         field.clock(), field.timeout(SETTLE_TIMEOUT), POLL, () -> system.hasSettled(field.cluster()))) {
             throw new IllegalStateException("the cluster does not converge on the version that its nodes run");
         }
+    }
+
+    private void note(String node, String earlier, String later) {
+        switches.add(new ProgramSwitch(node, earlier, later, (field.clock().nanos() - from) / 1_000_000).fields());
     }
 
     /** The version that each node reports. Nodes that do not respond are omitted. */
@@ -140,7 +147,17 @@ final class ImageUpgradeInjection implements Injection {
                 to,
                 "the version that each node reports before, during and after the fault",
                 summary(),
-                Map.of("image", image, "before", before, "during", meanwhile, "after", after));
+                Map.of(
+                        "image",
+                        image,
+                        "before",
+                        before,
+                        "during",
+                        meanwhile,
+                        "after",
+                        after,
+                        ProgramSwitch.MEASUREMENT,
+                        List.copyOf(switches)));
     }
 
     private boolean agree(SortedMap<String, String> versions) {

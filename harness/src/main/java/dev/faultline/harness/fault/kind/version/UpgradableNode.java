@@ -22,7 +22,13 @@ import java.util.function.Consumer;
  *
  * @param oldImage empty for the node's built-in program
  */
-record UpgradableNode(Field field, Node host, String oldImage, String newImage) implements DeployedContainer {
+record UpgradableNode(Field field, Node host, String oldImage, String newImage, Switches switches)
+        implements DeployedContainer {
+    /** Receives each change of a node's image. */
+    interface Switches {
+        void add(String node, String before, String after);
+    }
+
     private Upgradable system() {
         return (Upgradable) field.system();
     }
@@ -49,7 +55,10 @@ record UpgradableNode(Field field, Node host, String oldImage, String newImage) 
 
     @Override
     public void replace(StackVersion version) {
-        system().changeProgram(host, version == StackVersion.NEW ? newImage : oldImage);
+        boolean toNew = version == StackVersion.NEW;
+        String image = toNew ? newImage : oldImage;
+        system().changeProgram(host, image);
+        switches.add(host.name(), toNew ? oldImage : newImage, image);
     }
 
     @Override

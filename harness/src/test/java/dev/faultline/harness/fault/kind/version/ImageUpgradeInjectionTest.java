@@ -6,8 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.StagedCluster;
+import dev.faultline.harness.inject.KnownFaults;
 import dev.faultline.harness.option.Options;
+import dev.faultline.harness.run.Recorded;
+import dev.faultline.harness.store.FaultsRecord.Proof;
+import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.system.Upgradable;
+import dev.faultline.harness.system.version.record.ProgramSwitch;
+import dev.faultline.harness.system.version.record.VersionTimeline.Change;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +47,47 @@ class ImageUpgradeInjectionTest {
         assertThat(evidence.summary())
                 .isEqualTo("nodes reported version 1 before, 2 with the program of db:2, 1 after");
         assertThat(told()).containsOnly("1");
+    }
+
+    @Test
+    void the_proof_says_when_each_node_had_which_version() {
+        Evidence evidence = upgraded("db:2");
+        long began = Duration.ofSeconds(7).toNanos();
+        Proof proof = new Proof(true, began, began, "", "", evidence.measurements());
+        Window fault = new Window(
+                "F1",
+                "upgrade",
+                "rolling",
+                "upgrade",
+                cluster.names(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                began,
+                began,
+                began,
+                began,
+                1,
+                proof,
+                null,
+                null,
+                new KnownFaults().add("upgrade", "n1", 0, 1).windows().get(0).traits(),
+                List.of());
+
+        List<Change> changes =
+                ProgramSwitch.timelineOf(Recorded.faults(fault)).orElseThrow().changes();
+
+        assertThat(changes).hasSize(9);
+        List<Change> ofSecond = changes.stream()
+                .filter(change -> change.container().equals("n2"))
+                .toList();
+        assertThat(ofSecond)
+                .map(change -> change.isNew() + " " + change.image())
+                .containsExactly("false built-in program", "true db:2", "false built-in program");
+        assertThat(ofSecond.get(1).nanos()).isGreaterThanOrEqualTo(began);
+        assertThat(ofSecond.get(2).nanos() - ofSecond.get(1).nanos())
+                .isGreaterThanOrEqualTo(Duration.ofSeconds(5).toNanos());
     }
 
     @Test

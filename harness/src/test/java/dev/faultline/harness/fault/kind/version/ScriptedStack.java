@@ -14,7 +14,7 @@ import dev.faultline.harness.system.version.Deployment;
 import dev.faultline.harness.system.version.HasTwoVersions;
 import dev.faultline.harness.system.version.StackVersion;
 import dev.faultline.harness.system.version.UpgradeChoice;
-import dev.faultline.harness.system.version.VersionTimeline;
+import dev.faultline.harness.system.version.record.VersionTimeline;
 import dev.faultline.harness.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
