@@ -13,16 +13,18 @@ import java.util.stream.Stream;
  *
  * @param wrong the fields that match neither, the clearest first
  * @param extra those that fail nothing: neither version's healthy reply has them, or the new version has only added them
+ * @param unfilled new fields that are empty, although the new version has dropped a field of the same object, whose data may belong there
  */
-public record VersionComparison(List<Difference> wrong, List<Difference> extra) {
+public record VersionComparison(List<Difference> wrong, List<Difference> extra, List<Difference> unfilled) {
     /** What a row has in a column that a migration has added, and has not filled. */
-    private static final Set<String> DEFAULTS = Set.of("null", "\"\"", "0", "0.0", "false");
+    private static final Set<String> DEFAULTS = Set.of(ExpectedReply.ABSENT, "null", "\"\"", "0", "0.0", "false");
 
     public static VersionComparison of(ExpectedReply old, ExpectedReply next, JourneyReply reply) {
         Map<String, String> actual = reply.compared();
         Versions versions = new Versions(old, next, actual);
         List<Difference> wrong = new ArrayList<>();
         List<Difference> extra = new ArrayList<>();
+        List<Difference> unfilled = new ArrayList<>();
         Stream.of(old.fields(), next.fields(), actual)
                 .flatMap(fields -> fields.keySet().stream())
                 .distinct()
@@ -32,11 +34,13 @@ public record VersionComparison(List<Difference> wrong, List<Difference> extra) 
                 .forEach(field -> {
                     if (versions.isWrong(field)) {
                         wrong.add(versions.difference(field));
+                    } else if (versions.isUnfilled(field)) {
+                        unfilled.add(versions.difference(field));
                     } else if (!versions.matchesEither(field)) {
                         extra.add(versions.difference(field));
                     }
                 });
-        return new VersionComparison(wrong, extra);
+        return new VersionComparison(wrong, extra, unfilled);
     }
 
     /** The fields that the old version's healthy reply has, and the new version's lacks or has with another value. */
@@ -94,16 +98,28 @@ public record VersionComparison(List<Difference> wrong, List<Difference> extra) 
          */
         private boolean hasLostMovedData(String field) {
             String expected = valueIn(next.fields(), field);
-            if (!field.startsWith("$") || expected.equals(valueIn(actual, field))) {
-                return false;
-            }
-            List<String> dropped = old.fields().keySet().stream()
-                    .filter(other -> !isKnownTo(next, other) && !actual.containsKey(other))
-                    .filter(other -> parentOf(other).equals(parentOf(field)))
+            String value = valueIn(actual, field);
+            List<String> dropped = droppedBeside(field);
+            boolean hasData = expected.contains(JourneyReply.FRESH) || dropped.contains(expected);
+            return !dropped.isEmpty() && !expected.equals(value) && (hasData || !isDefault(value));
+        }
+
+        boolean isUnfilled(String field) {
+            return !old.fields().containsKey(field)
+                    && !isDefault(valueIn(next.fields(), field))
+                    && isDefault(valueIn(actual, field))
+                    && !droppedBeside(field).isEmpty();
+        }
+
+        /** The old version's values in the fields of the same object that neither the new version nor this reply has. */
+        private List<String> droppedBeside(String field) {
+            return old.fields().entrySet().stream()
+                    .filter(other -> !isKnownTo(next, other.getKey()) && !actual.containsKey(other.getKey()))
+                    .filter(other ->
+                            field.startsWith("$") && parentOf(other.getKey()).equals(parentOf(field)))
+                    .map(Map.Entry::getValue)
+                    .filter(value -> !isDefault(value))
                     .toList();
-            boolean isRenamed = !isDefault(expected)
-                    && dropped.stream().anyMatch(other -> expected.equals(valueIn(old.fields(), other)));
-            return isRenamed || (!dropped.isEmpty() && actual.containsKey(field) && !isDefault(valueIn(actual, field)));
         }
 
         private static boolean isKnownTo(ExpectedReply version, String field) {

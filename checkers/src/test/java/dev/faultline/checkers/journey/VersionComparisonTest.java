@@ -60,6 +60,14 @@ class VersionComparisonTest {
     }
 
     @Test
+    void anEmptyFieldInThePlaceOfAnotherMayLackItsBackfill() {
+        VersionComparison comparison =
+                compare(Map.of("$.cents", "300"), Map.of("$.euros", "3.0"), Map.of("$.euros", "null"));
+
+        assertThat(comparison.unfilled()).containsExactly(new Difference("$.euros", "3.0", "null"));
+    }
+
+    @Test
     void aLineWithNewWordsMustKeepItsNumbers() {
         Map<String, String> old = Map.of("text \"3.00 EUR\"", "1");
         Map<String, String> next = Map.of("text \"Price: 3.00\"", "1");

@@ -1,6 +1,8 @@
 package dev.faultline.harness.search.deploy;
 
 import dev.faultline.harness.cluster.AllAtOnce;
+import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Ports;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.relay.CallLink;
 import dev.faultline.harness.search.frame.SearchEnded;
@@ -22,7 +24,7 @@ import java.util.function.Predicate;
 /** Stops, replaces and starts the containers of a stack with two versions, each after those that it depends on. */
 final class DeployedStack {
     /** A restart policy would go on, but a container that has exited so often rejects what it finds. */
-    private static final int STARTS_MAX = 3;
+    static final int STARTS_MAX = 3;
 
     static final Duration POLL = Duration.ofMillis(100);
 
@@ -43,16 +45,36 @@ final class DeployedStack {
             List<DeployedContainer> containers,
             List<DeployedContainer> changed) {}
 
-    /** Follows a start. */
+    /** Decides how long a start may take, and may disturb it. */
     interface StartWatch {
-        StartWatch NONE = waited -> false;
-
-        /** Is called in each poll, and may disturb the start. Returns whether further waiting is useless. */
+        /** Whether further waiting is useless. */
         boolean givesUp(Duration waited);
+
+        /** Whether a container that has exited after so many starts gets another. */
+        boolean startsAgain(DeployedContainer container, int starts);
+
+        /** Is called in each poll. Returns whether it has disturbed the start, whose time then begins again. */
+        default boolean disturbs() {
+            return false;
+        }
 
         /** Notes that a container is about to be started. */
         default void starts(DeployedContainer container) {}
     }
+
+    /** For a start that nothing disturbs. As in Compose, a job that fails ends the deployment. */
+    final StartWatch undisturbed = new StartWatch() {
+        @Override
+        public boolean givesUp(Duration waited) {
+            return waited.compareTo(startTimeout) > 0;
+        }
+
+        @Override
+        public boolean startsAgain(DeployedContainer container, int starts) {
+            return starts < STARTS_MAX
+                    && tiers.stream().noneMatch(tier -> tier.isJob && tier.containers.contains(container));
+        }
+    };
 
     /** Create it while the old version runs. It leaves alone what has ended by then, unless the new version changes it. */
     DeployedStack(Deployment deployment, Topology topology, SearchTimer timer, Duration startTimeout) {
@@ -105,6 +127,18 @@ final class DeployedStack {
         return tiers.stream().flatMap(tier -> tier.changed.stream()).toList();
     }
 
+    /** The changed nodes without a port, which count as ready before they have done anything. */
+    List<DeployedContainer> workers() {
+        return changed().stream()
+                .filter(container -> container.exists()
+                        && container
+                                .node()
+                                .map(Node::member)
+                                .filter(member -> member.ports().equals(new Ports(List.of(), List.of())))
+                                .isPresent())
+                .toList();
+    }
+
     /** What a rolling deployment replaces before old and new replicas serve side by side. */
     List<DeployedContainer> firstOfEachChange() {
         return tiers.stream()
@@ -129,7 +163,7 @@ final class DeployedStack {
     Optional<StartOutcome> change(List<DeployedContainer> containers, StackVersion version) {
         stop(containers);
         replace(containers, version);
-        return startAll(StartWatch.NONE);
+        return startAll(undisturbed);
     }
 
     /** @throws SearchEnded if the engine does not show a container to be of that version */
@@ -232,15 +266,16 @@ final class DeployedStack {
         long began = timer.now();
         while (!awaited.isEmpty()) {
             timer.pause(POLL);
+            began = watch.disturbs() ? timer.now() : began;
             Duration waited = timer.since(began);
-            if (watch.givesUp(waited) || waited.compareTo(startTimeout) > 0) {
-                return Optional.of(StartOutcome.failed(awaited.get(0), waited));
-            }
             awaited.removeIf(DeployedContainer::isReady);
+            if (!awaited.isEmpty() && watch.givesUp(waited)) {
+                return Optional.of(StartOutcome.failed(awaited.get(0), Duration.ofSeconds(waited.toSeconds())));
+            }
             for (DeployedContainer container : List.copyOf(starts.keySet())) {
                 if (!hasExited(container)) {
                     continue;
-                } else if (starts.merge(container, 1, Integer::sum) > STARTS_MAX) {
+                } else if (!watch.startsAgain(container, starts.merge(container, 1, Integer::sum) - 1)) {
                     return Optional.of(StartOutcome.failed(container, waited));
                 }
                 watch.starts(container);

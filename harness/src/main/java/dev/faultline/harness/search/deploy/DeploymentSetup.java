@@ -29,6 +29,7 @@ import dev.faultline.harness.system.version.Deployment;
 import dev.faultline.harness.system.version.HasTwoVersions;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -111,7 +112,8 @@ public final class DeploymentSetup implements RunParticipant, SearchSetup {
                 deployment,
                 test.system().topology(nodes),
                 run.timer(),
-                field.timeout(test.system().restartsWithin()));
+                field.timeout(Collections.max(
+                        List.of(test.system().startsWithin(), test.system().restartsWithin()))));
         String summary = traps.interruptMigration() ? "interrupt the upgrade" : "upgrade in stages";
         return new DeploymentParts(
                 deployment,

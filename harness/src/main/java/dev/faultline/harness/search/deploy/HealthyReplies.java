@@ -44,6 +44,26 @@ final class HealthyReplies {
         return at(position).map(expected -> expected.differences(reply)).orElse(List.of());
     }
 
+    /** Whether the rest of a cut replay has read what its beginning had written, before it wrote again. */
+    boolean showEarlierWrites(JourneyOutline outline, Replay rest) {
+        return rest.replies().entrySet().stream()
+                .takeWhile(sent -> outline.at(sent.getKey()).kind() != JourneyOutline.Kind.WRITE)
+                .anyMatch(sent -> showsOwnData(outline.at(sent.getKey()), sent.getValue(), unstableAt(sent.getKey())));
+    }
+
+    private static boolean showsOwnData(JourneyOutline.Step step, JourneyReply reply, Set<String> unstable) {
+        boolean asksForIt = !step.flow().related().isEmpty() || step.kind() == JourneyOutline.Kind.EFFECT;
+        return step.isRead()
+                && reply.status() / 100 == 2
+                && reply.fields().entrySet().stream()
+                        .filter(field -> !unstable.contains(field.getKey()))
+                        .filter(field -> !(field.getKey().endsWith(".length")
+                                && field.getValue().equals("0")))
+                        .anyMatch(field -> asksForIt
+                                || field.getKey().contains(JourneyReply.FRESH)
+                                || field.getValue().contains(JourneyReply.FRESH));
+    }
+
     /** Present if the journey cannot count this reply as served, although these replays were. A read may get another status. */
     Optional<WrongReply> failureOf(JourneyOutline outline, int position, JourneyReply reply) {
         ReplySignature usual = at(position).map(ExpectedReply::signature).orElse(ReplySignature.UNKNOWN);

@@ -24,6 +24,7 @@ final class JourneyData implements StoredData {
     private static final int CUTS_MAX = 2;
 
     private final Supplier<JourneyReplays> opening;
+    private final List<Replay> finished = new ArrayList<>();
     private @Nullable Filled filled;
     private @Nullable Replay latest;
 
@@ -53,8 +54,11 @@ final class JourneyData implements StoredData {
     public Map<Question, JourneyReply> exercise(Patience patience) {
         Map<Question, JourneyReply> replies = new LinkedHashMap<>();
         JourneyReplays replays = filled().replays;
+        finished.clear();
         for (Cut cut : filled().cuts) {
-            add(replies, cut.write(), replays.finish(cut, JourneyReplays.FIRST_NODE, inRound(cut.write(), patience)));
+            Replay rest = replays.finish(cut, JourneyReplays.FIRST_NODE, inRound(cut.write(), patience));
+            add(replies, cut.write(), rest);
+            finished.add(rest);
         }
         Replay whole = replays.replay(JourneyReplays.FIRST_NODE, inRound(0, patience));
         add(replies, 0, whole);
@@ -82,6 +86,13 @@ final class JourneyData implements StoredData {
                 .flatMap(sent ->
                         filled().healthy.failureOf(outline, sent.getKey().position(), sent.getValue()).stream())
                 .findFirst();
+    }
+
+    @Override
+    public boolean showsFill(Map<Question, JourneyReply> replies) {
+        return finished.stream()
+                .anyMatch(replay ->
+                        filled().healthy.showEarlierWrites(filled().replays.outline(), replay));
     }
 
     @Override

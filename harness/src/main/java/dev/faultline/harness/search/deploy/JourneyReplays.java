@@ -51,8 +51,8 @@ final class JourneyReplays implements JourneyClient.Transport {
      */
     record Replay(JourneyWalk walk, SortedMap<Integer, JourneyReply> replies) {}
 
-    /** A replay that has been sent up to a write, with its number. */
-    record Cut(JourneyWalk walk, int write) {}
+    /** A replay that has been sent up to a write, with its number and its time. */
+    record Cut(JourneyWalk walk, int write, long madeAt) {}
 
     /** Says whether a read is to be sent again. */
     interface Patience {
@@ -169,7 +169,7 @@ final class JourneyReplays implements JourneyClient.Transport {
     Optional<Cut> tryCut(int write) {
         operations.preferNode(0);
         JourneyWalk walk = client.begin(Role.DEPLOYMENT, 0);
-        return walk.advanceTo(write + 1) ? Optional.of(new Cut(walk, write)) : Optional.empty();
+        return walk.advanceTo(write + 1) ? Optional.of(new Cut(walk, write, timer.now())) : Optional.empty();
     }
 
     Cut cut(int write) {

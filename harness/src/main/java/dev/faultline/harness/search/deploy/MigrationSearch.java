@@ -15,9 +15,11 @@ import dev.faultline.harness.store.view.Symptoms;
 import dev.faultline.harness.system.version.StackVersion;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class MigrationSearch extends DeploymentSearch {
     private final Request request;
     private final StoredData data;
     private final Map<Remains.Kind, MigrationTrial> proved = new EnumMap<>(Remains.Kind.class);
+    private final List<String> late = new ArrayList<>();
     private List<MigrationTrial> trials = List.of();
     private @Nullable UndisturbedUpgrade usual;
 
@@ -111,7 +114,7 @@ final class MigrationSearch extends DeploymentSearch {
             }
             Duration each = done == 0 ? undisturbed.startTime().multipliedBy(2) : elapsed.dividedBy(done);
             parts.progress().beginTrial(done + 1L, selected.size(), each.multipliedBy(selected.size() - done));
-            perform(selected.get(done), upgrade, undisturbed);
+            perform(selected.get(done), upgrade);
         }
     }
 
@@ -124,31 +127,53 @@ final class MigrationSearch extends DeploymentSearch {
         rest.forEach(trial -> trial.outcome = Outcome.NOT_SELECTED);
     }
 
-    private void perform(MigrationTrial trial, RepeatedUpgrade upgrade, UndisturbedUpgrade undisturbed) {
+    private void perform(MigrationTrial trial, RepeatedUpgrade upgrade) {
         long began = parts.timer().now();
-        RepeatedUpgrade.Result result = upgrade.perform(trial.trap, undisturbed, LateReads.BRIEF);
+        RepeatedUpgrade.Result result = upgrade.perform(trial.trap, usual(), Optional.empty());
         trial.took = parts.timer().since(began);
         trial.remains = result.remains();
-        trial.outcome = !result.sprang()
-                ? Outcome.NOT_REACHED
-                : result.remains().isEmpty() ? Outcome.PASSED : Outcome.UNDECIDED;
-        if (result.remains().isEmpty()
-                || proved.containsKey(result.remains().get().kind())) {
-            return;
+        trial.outcome = result.sprang() ? Outcome.UNDECIDED : Outcome.NOT_REACHED;
+        if (trial.remains.isPresent() && !hasFailed(trial)) {
+            confirm(trial, result, upgrade);
         }
-        Remains first = result.remains().get();
-        parts.progress().report(SearchProgress.REPEATING, first.kind().symptom + " " + trial.situation());
-        if (first.kind() == Remains.Kind.WRONG_DATA) {
-            parts.progress().waiting(parts.recoveryTime(), "the data to turn right (--recovery-time)");
-        }
-        RepeatedUpgrade.Result again = upgrade.perform(trial.trap, undisturbed, parts.recoveryTime());
-        if (again.remains().filter(second -> second.kind() == first.kind()).isPresent()) {
-            proved.put(first.kind(), trial);
-            parts.progress().report(SearchProgress.FOUND, sentenceOf(trial));
-        } else if (again.sprang() && again.remains().isEmpty() && again.wasLate()) {
+        if (result.sprang() && trial.remains.isEmpty()) {
             trial.outcome = Outcome.PASSED;
+        }
+    }
+
+    /** Proves what the trial has left behind, or withdraws it if time explains it. Otherwise it stays a doubt. */
+    private void confirm(MigrationTrial trial, RepeatedUpgrade.Result first, RepeatedUpgrade upgrade) {
+        Remains.Kind kind = first.remains().orElseThrow().kind();
+        parts.progress().report(SearchProgress.REPEATING, kind.symptom + " " + trial.situation());
+        if (kind == Remains.Kind.WRONG_DATA) {
+            usual = upgrade.control(usual());
+            if (usual().firstWrong(first.replies()).isEmpty()) {
+                trial.remains = Optional.empty();
+                return;
+            }
+        }
+        if (kind != Remains.Kind.HALF_APPLIED) {
+            parts.progress().waiting(parts.recoveryTime(), "that to go away by itself (--recovery-time)");
+        }
+        RepeatedUpgrade.Result again = upgrade.perform(trial.trap, usual(), first.remains());
+        if (again.remains().filter(second -> second.kind() == kind).isPresent()) {
+            // Only the second attempt of a start has had the whole time.
+            trial.remains = kind == Remains.Kind.WRONG_DATA ? wrongDataOf(first) : again.remains();
+            proved.put(kind, trial);
+            parts.progress().report(SearchProgress.FOUND, sentenceOf(trial));
+        } else if (again.remains().isEmpty() && again.wasLate()) {
+            late.add(sentenceOf(trial) + ", but that went away within the recovery time");
             trial.remains = Optional.empty();
         }
+    }
+
+    private Optional<Remains> wrongDataOf(RepeatedUpgrade.Result result) {
+        List<String> log = result.remains().orElseThrow().log();
+        return usual().firstWrong(result.replies()).map(wrong -> Remains.of(wrong, log));
+    }
+
+    private UndisturbedUpgrade usual() {
+        return Objects.requireNonNull(usual);
     }
 
     private static String sentenceOf(MigrationTrial trial) {
@@ -197,7 +222,10 @@ final class MigrationSearch extends DeploymentSearch {
                         .filter(trial -> trial.remains.isPresent() && !hasFailed(trial))
                         .map(trial -> sentenceOf(trial) + ", but that did not recur")
                         .toList(),
-                undisturbed.isPresent() ? data.warnings() : List.of());
+                undisturbed.isPresent()
+                        ? Stream.concat(late.stream().limit(1), data.warnings().stream())
+                                .toList()
+                        : List.of());
     }
 
     @Override

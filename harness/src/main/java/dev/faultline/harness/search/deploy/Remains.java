@@ -3,7 +3,6 @@ package dev.faultline.harness.search.deploy;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.search.record.DeploymentSeen.WrongField;
 import dev.faultline.harness.system.version.StartOutcome;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -44,7 +43,7 @@ record Remains(Kind kind, String clause, List<WrongField> differences, List<Stri
                 (hangs && !wasRejected) || error.filter(LOCK.asPredicate()).isPresent();
         String ending = hangs
                 ? " was not ready within "
-                        + Excerpts.seconds(Duration.ofSeconds(start.timeout().toSeconds()))
+                        + Excerpts.seconds(start.timeout())
                         + (latestCall.isEmpty() ? "" : ", and got no further than " + latestCall)
                 : " exited with " + start.exitCode().getAsInt() + " in each further start";
         return new Remains(

@@ -13,11 +13,10 @@ import dev.faultline.harness.system.version.DeployedContainer;
 import dev.faultline.harness.system.version.StackVersion;
 import dev.faultline.harness.system.version.StartOutcome;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 /** Upgrades the same data again and again, with or without a trap. */
 final class RepeatedUpgrade {
@@ -26,21 +25,27 @@ final class RepeatedUpgrade {
 
     private static final Duration AFTER_READINESS_MAX = Duration.ofSeconds(5);
 
+    private static final Duration WORKER_START_MAX = Duration.ofSeconds(20);
+
     private final DeploymentParts parts;
     private final DeployedStack stack;
     private final StoredData data;
     private final CallTraffic traffic;
     private final Runnable restore;
-    private final Set<String> knownHangs = new HashSet<>();
     private boolean runs;
 
     /**
      * How a trial has ended.
      *
      * @param remains empty if the new version started, and replied as after an undisturbed upgrade
-     * @param wasLate whether a read was wrong at first, and then turned right
+     * @param wasLate whether a read was wrong at first and then turned right, or a start took long
+     * @param replies empty if the new version did not start
      */
-    record Result(boolean sprang, Optional<Remains> remains, boolean wasLate) {}
+    record Result(boolean sprang, Optional<Remains> remains, boolean wasLate, Map<Question, JourneyReply> replies) {
+        static Result withoutReplies(boolean sprang, Optional<Remains> remains) {
+            return new Result(sprang, remains, false, Map.of());
+        }
+    }
 
     /**
      * Stops the stack, and keeps its data.
@@ -66,10 +71,16 @@ final class RepeatedUpgrade {
             Sample first = sample();
             upgrades.next();
             Sample second = sample();
+            if (!data.showsFill(second.replies())) {
+                throw new SearchEnded("after an undisturbed upgrade, no read shows what the old version had written");
+            }
             return UndisturbedUpgrade.of(first, second, data.learnVaryingFields());
-        } catch (ServingContainers.Exit exit) {
-            throw failsUndisturbed(exit.outcome().sentence());
         }
+    }
+
+    /** One more undisturbed upgrade shows which fields time alone has changed since the first two. */
+    UndisturbedUpgrade control(UndisturbedUpgrade usual) {
+        return usual.ignoringChangesIn(sample().replies());
     }
 
     private Sample sample() {
@@ -77,17 +88,22 @@ final class RepeatedUpgrade {
         long began = parts.timer().now();
         startUndisturbed();
         Duration took = parts.timer().since(began);
-        awaitQuiet(calls);
+        awaitQuiet(calls, () -> false);
         List<DurableCall> durable = calls.durable();
-        Map<Question, JourneyReply> replies = data.exercise(StoredData.Patience.NONE);
-        data.firstFailure(replies).ifPresent(wrong -> {
-            throw failsUndisturbed(wrong.clause());
-        });
-        return new Sample(durable, took, calls.rejected(), replies);
+        try {
+            Map<Question, JourneyReply> replies = data.exercise(StoredData.Patience.NONE);
+            parts.containers().requireRunning();
+            data.firstFailure(replies).ifPresent(wrong -> {
+                throw failsUndisturbed(wrong.clause());
+            });
+            return new Sample(durable, took, calls.rejected(), replies);
+        } catch (ServingContainers.Exit exit) {
+            throw failsUndisturbed(exit.outcome().sentence());
+        }
     }
 
     private void startUndisturbed() {
-        stack.startFromNothing(DeployedStack.StartWatch.NONE).ifPresent(failure -> {
+        stack.startFromNothing(stack.undisturbed).ifPresent(failure -> {
             throw failsUndisturbed(failure.sentence());
         });
         runs = true;
@@ -106,55 +122,71 @@ final class RepeatedUpgrade {
         return calls;
     }
 
-    private void awaitQuiet(StartCalls calls) {
+    private void awaitQuiet(StartCalls calls, BooleanSupplier interrupted) {
         long readyAt = parts.timer().now();
+        parts.timer().await(WORKER_START_MAX, () -> interrupted.getAsBoolean() || !calls.lacksWorker());
         parts.timer()
                 .await(
                         AFTER_READINESS_MAX,
-                        () -> parts.timer().hasPassed(QUIET, readyAt) && calls.hasWrittenNothingFor(QUIET));
+                        () -> interrupted.getAsBoolean()
+                                || (parts.timer().hasPassed(QUIET, readyAt) && calls.hasSettledFor(QUIET)));
     }
 
-    /** @param patience how long a wrong read may take to turn right */
-    Result perform(CallTrap trap, UndisturbedUpgrade usual, Duration patience) {
+    /** @param suspect what an earlier attempt has left behind; if there is one, starts and reads get the recovery time */
+    Result perform(CallTrap trap, UndisturbedUpgrade usual, Optional<Remains> suspect) {
         StartCalls calls = reset();
-        TrappedStart start = new TrappedStart(parts, trap, traffic, calls, usual.startTime(), knownHangs);
+        TrappedStart start = new TrappedStart(parts, trap, traffic, calls, usual.startTime(), suspect);
         Optional<StartOutcome> failure;
         try {
-            failure = stack.startFromNothing(start);
-            if (failure.isEmpty() && start.awaitLateCall(AFTER_READINESS_MAX)) {
-                failure = stack.startAll(start);
-            }
+            failure = stack.startFromNothing(start).or(() -> followReadyContainers(start, calls));
         } finally {
             start.disarm();
         }
         if (failure.isPresent() && !start.hasSprung()) {
             throw failsUndisturbed(failure.get().sentence());
         } else if (failure.isPresent()) {
-            if (failure.get().exitCode().isEmpty()) {
-                knownHangs.add(calls.latestNewCall());
-            }
             boolean wasRejected = !usual.rejected().containsAll(calls.rejected());
-            return new Result(true, Optional.of(Remains.of(failure.get(), wasRejected, calls.latestNewCall())), false);
+            return Result.withoutReplies(
+                    true, Optional.of(Remains.of(failure.get(), wasRejected, calls.latestNewCall())));
         }
         runs = true;
-        if (!start.hasSprung()) {
-            return new Result(false, Optional.empty(), false);
-        }
-        LateReads late = new LateReads(parts.timer(), patience);
-        Optional<Remains> remains = compare(usual, late);
-        return new Result(true, remains, late.hasSeenLateReply());
+        return start.hasSprung()
+                ? compare(usual, suspect.isPresent() ? parts.recoveryTime() : LateReads.BRIEF, start.wasLate())
+                : Result.withoutReplies(false, Optional.empty());
     }
 
-    private Optional<Remains> compare(UndisturbedUpgrade usual, LateReads late) {
+    /** A container may migrate, and fail at it, after it counts as ready. Returns the start that has failed. */
+    private Optional<StartOutcome> followReadyContainers(TrappedStart start, StartCalls calls) {
+        for (int starts = 1; ; starts++) {
+            awaitQuiet(calls, start::holdsCall);
+            boolean sprang = start.disturbs();
+            Optional<DeployedContainer> exited =
+                    stack.changed().stream().filter(DeployedStack::hasExited).findFirst();
+            if (exited.isEmpty() && !sprang) {
+                return Optional.empty();
+            } else if (exited.isPresent() && !start.startsAgain(exited.get(), starts)) {
+                return Optional.of(StartOutcome.failed(exited.get(), Duration.ZERO));
+            }
+            Optional<StartOutcome> failure = stack.startAll(start);
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+    }
+
+    private Result compare(UndisturbedUpgrade usual, Duration patience, boolean startedLate) {
+        LateReads late = new LateReads(parts.timer(), patience);
         parts.containers().markLogs();
         try {
             Map<Question, JourneyReply> replies = data.exercise((question, reply, again) ->
                     late.settle(question.title(), reply, each -> usual.differences(question, each), again));
-            return usual.firstWrong(replies)
+            parts.containers().requireRunning();
+            Optional<Remains> remains = usual.firstWrong(replies)
                     .map(wrong -> Remains.of(wrong, parts.containers().logWithError(StackVersion.NEW)));
+            return new Result(true, remains, startedLate || late.hasSeenLateReply(), replies);
         } catch (ServingContainers.Exit exit) {
             runs = false;
-            return Optional.of(Remains.ofExit(exit.outcome()));
+            return Result.withoutReplies(true, Optional.of(Remains.ofExit(exit.outcome())));
         }
     }
 

@@ -2,12 +2,14 @@ package dev.faultline.harness.search.deploy;
 
 import dev.faultline.checkers.journey.ExpectedReply;
 import dev.faultline.checkers.journey.ExpectedReply.Difference;
-import dev.faultline.checkers.journey.JourneyOutline;
 import dev.faultline.checkers.journey.JourneyReply;
 import dev.faultline.checkers.journey.VersionComparison;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.search.deploy.JourneyReplays.Replay;
+import dev.faultline.harness.system.version.StackVersion;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +24,8 @@ final class ReplayJudge {
     private final JourneyReplays replays;
     private final HealthyReplies old;
     private final HealthyReplies next;
-    private final Map<Integer, Replay> controls;
+    private final Map<List<Integer>, Set<String>> changedByTime = new HashMap<>();
+    private final Set<String> unfilled = new TreeSet<>();
     private final Set<String> extraFields = new TreeSet<>();
     private final Set<String> fullPages = new TreeSet<>();
 
@@ -48,12 +51,10 @@ final class ReplayJudge {
         }
     }
 
-    /** @param controls by their cuts, replays that the old version has finished after a pause */
-    ReplayJudge(JourneyReplays replays, HealthyReplies old, HealthyReplies next, Map<Integer, Replay> controls) {
+    ReplayJudge(JourneyReplays replays, HealthyReplies old, HealthyReplies next) {
         this.replays = replays;
         this.old = old;
         this.next = next;
-        this.controls = controls;
     }
 
     /** The alarms of all samples, each in the order of its requests. */
@@ -102,38 +103,35 @@ final class ReplayJudge {
                     .forEach(extra -> extraFields.add(extra.field() + " of "
                             + replays.outline().at(position).name()));
         }
+        WrongReply.of(titleAt(position), reply, comparison.unfilled()).ifPresent(wrong -> unfilled.add(wrong.clause()));
         return comparison.wrong();
     }
 
-    /** What the pause of a cut changes on the old version alone. The rows that a full page has hidden are left to each sample. */
-    private List<String> changedByTime(int cut, int position) {
-        return Stream.ofNullable(controls.get(cut))
-                .flatMap(control -> Stream.ofNullable(control.replies().get(position)))
-                .flatMap(reply ->
-                        replays.pages().unexplained(position, reply, old.differences(position, reply)).stream())
-                .map(Difference::field)
-                .toList();
+    /**
+     * Leaves out what time alone changes, as a replay has shown that one version has begun and, after a pause, finished. The rows that a
+     * full page has hidden are left to each sample.
+     */
+    void addControl(int cut, Replay control, StackVersion version) {
+        HealthyReplies healthy = version == StackVersion.OLD ? old : next;
+        control.replies()
+                .forEach((position, reply) -> replays.pages()
+                        .unexplained(position, reply, healthy.differences(position, reply))
+                        .forEach(difference -> changedByTime(cut, position).add(difference.field())));
+    }
+
+    private Set<String> changedByTime(int cut, int position) {
+        return changedByTime.computeIfAbsent(List.of(cut, position), any -> new HashSet<>());
     }
 
     /** Whether some cut replay has read what it had written before its cut. Silence is no evidence. */
     boolean showsEarlierWrites(List<Sample> samples) {
         return samples.stream()
-                .filter(sample -> sample.cut > 0)
-                .anyMatch(sample -> sample.replay.replies().entrySet().stream()
-                        .takeWhile(sent -> replays.outline().at(sent.getKey()).kind() != JourneyOutline.Kind.WRITE)
-                        .anyMatch(sent -> showsOwnData(sent.getKey(), sent.getValue())));
+                .anyMatch(sample -> sample.cut > 0 && old.showEarlierWrites(replays.outline(), sample.replay));
     }
 
-    private boolean showsOwnData(int position, JourneyReply reply) {
-        JourneyOutline.Step step = replays.outline().at(position);
-        boolean asksForIt = !step.flow().related().isEmpty() || step.kind() == JourneyOutline.Kind.EFFECT;
-        return step.isRead()
-                && reply.status() / 100 == 2
-                && reply.fields().entrySet().stream()
-                        .filter(field -> !old.unstableAt(position).contains(field.getKey()))
-                        .anyMatch(field -> asksForIt
-                                || field.getKey().contains(JourneyReply.FRESH)
-                                || field.getValue().contains(JourneyReply.FRESH));
+    /** The first new field that has taken the place of another, but is empty for earlier data. */
+    Optional<String> unfilledField() {
+        return unfilled.stream().findFirst();
     }
 
     private String titleAt(int position) {

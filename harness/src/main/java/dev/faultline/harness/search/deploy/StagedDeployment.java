@@ -1,7 +1,5 @@
 package dev.faultline.harness.search.deploy;
 
-import dev.faultline.checkers.journey.ExpectedReply.Difference;
-import dev.faultline.checkers.journey.JourneyOutline;
 import dev.faultline.checkers.journey.JourneyReply;
 import dev.faultline.harness.search.deploy.JourneyReplays.Cut;
 import dev.faultline.harness.search.deploy.JourneyReplays.Patience;
@@ -15,13 +13,13 @@ import dev.faultline.harness.search.record.DeploymentSeen.State;
 import dev.faultline.harness.search.record.Trial;
 import dev.faultline.harness.system.version.StackVersion;
 import dev.faultline.harness.system.version.StartOutcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -155,15 +153,18 @@ final class StagedDeployment extends DeploymentSearch {
         parts.containers().markLogs();
         JourneyReplays replays = filled().replays;
         List<Sample> kept = finish(filled().cuts, "when " + parts.title(StackVersion.NEW) + " met data of the old one");
+        Duration age = parts.timer().since(filled().cuts.get(0).madeAt());
         mixed.finishCuts();
         HealthyReplies healthy = replays.learnNew();
         parts.containers().requireRunning();
         if (!worksOnNewVersion(healthy)) {
             return Optional.empty();
         }
-        ReplayJudge judge = new ReplayJudge(replays, filled().healthy, healthy, controls);
+        ReplayJudge judge = new ReplayJudge(replays, filled().healthy, healthy);
+        controls.forEach((cut, control) -> judge.addControl(cut, control, StackVersion.OLD));
         fieldsCompared = judge.fieldsCompared();
-        judgeData(Claim.KEEPS_DATA, WRONG_DATA, kept, judge, StackVersion.NEW);
+        new KeptDataJudge(parts, replays, judge, claims)
+                .judge(Claim.KEEPS_DATA, WRONG_DATA, kept, age, StackVersion.NEW);
         claims.hold(
                 Claim.KEEPS_DATA, "the new version finished " + kept.size() + " replays that the old one had begun");
         if (claims.isOpen(Claim.SIDE_BY_SIDE)) {
@@ -206,49 +207,6 @@ final class StagedDeployment extends DeploymentSearch {
                         .map(wrong -> new Alarm(sample, sent.getKey(), wrong))
                         .stream())
                 .findFirst();
-    }
-
-    /** Judges replays that one version has begun and the present one has finished. */
-    private void judgeData(Claim claim, String symptom, List<Sample> samples, ReplayJudge judge, StackVersion present) {
-        List<Alarm> alarms = judge.alarms(samples);
-        LateReads waiting = new LateReads(parts.timer(), parts.recoveryTime());
-        List<Alarm> lasting = alarms.stream()
-                .filter(alarm -> !turnsRight(alarm, alarms, judge, waiting))
-                .toList();
-        Optional<Alarm> recurring = ReplayJudge.firstRecurring(lasting);
-        if (recurring.isPresent()) {
-            claims.fail(claim, symptom, recurring.get(), parts.containers().logWithError(present));
-        } else if (!lasting.isEmpty()) {
-            claims.doubt(claim, lasting.get(0).sentence() + ", but no other replay showed that");
-        } else if (!judge.showsEarlierWrites(samples)) {
-            claims.doubt(
-                    claim,
-                    "no read of the journey shows what the other version had written; add one after its last write");
-        } else if (!alarms.isEmpty()) {
-            claims.warn(alarms.get(0).sentence() + ", but that turned right within the recovery time");
-        }
-    }
-
-    /**
-     * A migration may go on in the background. So a wrong read gets the recovery time, if the same read is also wrong at the end of its
-     * replay, where it can be sent again.
-     */
-    private boolean turnsRight(Alarm alarm, List<Alarm> all, ReplayJudge judge, LateReads waiting) {
-        JourneyOutline outline = filled().replays.outline();
-        int closing = outline.at(alarm.position()).number() + outline.steps().size();
-        boolean isWrongAtEnd =
-                all.stream().anyMatch(other -> other.sample().equals(alarm.sample()) && other.position() == closing);
-        if (!isWrongAtEnd) {
-            return false;
-        }
-        parts.progress().begin("waiting for a wrong reply to turn right");
-        parts.operations().preferNode(0);
-        Supplier<JourneyReply> read = () -> alarm.sample().replay().walk().take(closing);
-        Function<JourneyReply, List<Difference>> differences =
-                reply -> judge.differencesOnAnyPage(alarm.sample().cut(), closing, reply);
-        return differences
-                .apply(waiting.settle(alarm.reply().request(), read.get(), differences, read))
-                .isEmpty();
     }
 
     private void judgeMixed(MixedStage mixed, ReplayJudge judge) {
@@ -303,7 +261,13 @@ final class StagedDeployment extends DeploymentSearch {
                     samples.get(0).situation(), filled().replays.replay(JourneyReplays.FIRST_NODE, this::settle), 0));
         }
         parts.containers().requireRunning();
-        judgeData(Claim.ROLLBACK, ROLLBACK, samples, judge, StackVersion.OLD);
+        new KeptDataJudge(parts, filled().replays, judge, claims)
+                .judge(
+                        Claim.ROLLBACK,
+                        ROLLBACK,
+                        samples,
+                        parts.timer().since(cuts.get(0).madeAt()),
+                        StackVersion.OLD);
         claims.hold(
                 Claim.ROLLBACK,
                 "the old version started again, and finished " + cuts.size() + " replays that the new one had begun");

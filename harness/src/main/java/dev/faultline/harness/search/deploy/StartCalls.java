@@ -5,9 +5,11 @@ import dev.faultline.harness.fault.call.DurableCalls;
 import dev.faultline.harness.relay.CallMessage;
 import dev.faultline.harness.relay.Footprint;
 import dev.faultline.harness.search.frame.SearchTimer;
+import dev.faultline.harness.system.version.DeployedContainer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 /** Follows the calls of the changed containers during one upgrade. The relay's threads add them. */
 final class StartCalls {
@@ -16,7 +18,10 @@ final class StartCalls {
     private final DurableCalls durable = new DurableCalls();
     private final Set<List<Object>> kinds = new HashSet<>();
     private final Set<String> rejected = new HashSet<>();
+    private final Set<DeployedContainer> callers = new HashSet<>();
     private String latestNewCall = "";
+    private boolean isUnanswered;
+    private boolean repeats;
     private long newCallAt;
     private long durableAt;
 
@@ -28,16 +33,22 @@ final class StartCalls {
     }
 
     synchronized void add(CallMessage message) {
-        if (stack.callerOf(message.link()).isEmpty()) {
+        Optional<DeployedContainer> caller = stack.callerOf(message.link());
+        if (caller.isEmpty()) {
             return;
         }
+        callers.add(caller.get());
+        isUnanswered = !message.isReply();
         durable.add(message);
         if (DurableCalls.counter().test(message)) {
             durableAt = timer.now();
         }
         if (message.result().equals(CallMessage.ERROR)) {
             rejected.add(message.call());
-        } else if (!message.isReply() && kinds.add(List.of(message.link(), message.call(), message.variant()))) {
+        } else if (!message.isReply()) {
+            repeats = !kinds.add(List.of(message.link(), message.call(), message.variant()));
+        }
+        if (!message.isReply() && !repeats) {
             newCallAt = timer.now();
             latestNewCall = message.footprint().equals(Footprint.NONE) && !latestNewCall.isEmpty()
                     ? latestNewCall
@@ -46,8 +57,11 @@ final class StartCalls {
     }
 
     /** A container that starts again repeats its calls, and still makes progress. */
-    synchronized void beginStart() {
+    synchronized void beginStart(DeployedContainer container) {
+        callers.remove(container);
         kinds.clear();
+        isUnanswered = false;
+        repeats = false;
         latestNewCall = "";
         newCallAt = timer.now();
     }
@@ -71,7 +85,17 @@ final class StartCalls {
         return timer.hasPassed(time, newCallAt);
     }
 
-    synchronized boolean hasWrittenNothingFor(Duration time) {
-        return timer.hasPassed(time, durableAt);
+    /** The same, if it is seen to wait or to poll. A start that makes no calls may only be busy. */
+    synchronized boolean isBlockedFor(Duration time) {
+        return (isUnanswered || repeats) && isStalledFor(time);
+    }
+
+    /** Whether nothing new or durable has been called for this long. */
+    synchronized boolean hasSettledFor(Duration time) {
+        return isStalledFor(time) && timer.hasPassed(time, durableAt);
+    }
+
+    synchronized boolean lacksWorker() {
+        return !callers.containsAll(stack.workers());
     }
 }

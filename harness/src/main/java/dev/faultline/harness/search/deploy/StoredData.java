@@ -33,6 +33,9 @@ interface StoredData {
     /** The first of these replies that shows a request not to be served. */
     Optional<WrongReply> firstFailure(Map<Question, JourneyReply> replies);
 
+    /** Whether some of these replies show what was written to the old version, if the workload can show that at all. */
+    boolean showsFill(Map<Question, JourneyReply> replies);
+
     /** Follows an undisturbed exercise, and returns the fields of each question that depend on how much has been written, such as IDs. */
     Function<Question, Set<String>> learnVaryingFields();
 

@@ -7,7 +7,7 @@ import dev.faultline.harness.fault.call.DurableCalls;
 import dev.faultline.harness.relay.HeldMessage;
 import dev.faultline.harness.system.version.DeployedContainer;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 /** Springs the trap of one trial while the new version starts, and tells a start that hangs from one that is slow. */
 final class TrappedStart implements DeployedStack.StartWatch {
@@ -19,12 +19,15 @@ final class TrappedStart implements DeployedStack.StartWatch {
     private final CompletableFuture<HeldMessage> caught;
     private final StartCalls calls;
     private final Duration slowStart;
-    private final Set<String> knownHangs;
+    private final Duration patience;
+    private final boolean waitsForLock;
     private boolean hasSprung;
+    private long sprangAt;
+    private boolean wasLate;
 
     /**
      * @param usualStart how long an undisturbed upgrade takes
-     * @param knownHangs the calls after which a start has waited for all its time in vain, so that no other start need do so
+     * @param suspect what an earlier attempt has left behind. A start then gets the recovery time, in which a lock's lease may end
      */
     TrappedStart(
             DeploymentParts parts,
@@ -32,41 +35,59 @@ final class TrappedStart implements DeployedStack.StartWatch {
             CallTraffic traffic,
             StartCalls calls,
             Duration usualStart,
-            Set<String> knownHangs) {
+            Optional<Remains> suspect) {
         this.parts = parts;
         this.trap = trap;
         this.calls = calls;
-        this.knownHangs = knownHangs;
         slowStart = usualStart.multipliedBy(2).plus(STALL);
+        patience = suspect.isPresent() ? slowStart.plus(parts.recoveryTime()) : slowStart;
+        waitsForLock = suspect.filter(remains -> remains.kind() == Remains.Kind.STUCK_LOCK)
+                .isPresent();
         caught = traffic.arm(trap.point(), DurableCalls.counter());
     }
 
     @Override
     public void starts(DeployedContainer container) {
-        calls.beginStart();
+        calls.beginStart(container);
     }
 
     @Override
     public boolean givesUp(Duration waited) {
-        return !springIfCaught()
-                && waited.compareTo(slowStart) > 0
-                && knownHangs.contains(calls.latestNewCall())
-                && calls.isStalledFor(slowStart);
-    }
-
-    /** Waits for a call that follows the readiness. Returns whether the trap has sprung now. */
-    boolean awaitLateCall(Duration limit) {
         if (!hasSprung) {
-            parts.timer().await(limit, caught);
+            return parts.stack().undisturbed.givesUp(waited);
         }
-        return springIfCaught();
+        wasLate |= waited.compareTo(slowStart) > 0;
+        return waited.compareTo(patience) > 0
+                && (calls.isStalledFor(slowStart) || parts.stack().undisturbed.givesUp(waited));
     }
 
-    private boolean springIfCaught() {
+    /** A killed job runs again too, because the deployment would be repeated. */
+    @Override
+    public boolean startsAgain(DeployedContainer container, int starts) {
+        if (!hasSprung) {
+            return parts.stack().undisturbed.startsAgain(container, starts);
+        } else if (starts < DeployedStack.STARTS_MAX) {
+            return true;
+        } else if (!waitsForLock || parts.timer().hasPassed(patience, sprangAt)) {
+            return false;
+        }
+        wasLate = true;
+        parts.timer().pause(STALL);
+        return true;
+    }
+
+    /** Whether a start has needed more time or more attempts than a first attempt gives it. */
+    boolean wasLate() {
+        return wasLate;
+    }
+
+    @Override
+    public boolean disturbs() {
         if (hasSprung || !caught.isDone()) {
             return false;
         }
         hasSprung = true;
+        sprangAt = parts.timer().now();
         HeldMessage held = caught.join();
         if (trap.effect() == CallEffect.KILL) {
             parts.stack().callerOf(held.message().link()).orElseThrow().kill();
@@ -82,17 +103,22 @@ final class TrappedStart implements DeployedStack.StartWatch {
     private void startSecondReplica() {
         DeployedContainer second =
                 parts.stack().secondReplicaOf(trap.point().caller()).orElseThrow();
-        calls.beginStart();
+        calls.beginStart(second);
         second.start();
         long began = parts.timer().now();
         while (!second.isReady()
                 && second.exitCode().isEmpty()
                 && !parts.timer().hasPassed(slowStart, began)) {
-            if (!calls.latestNewCall().isEmpty() && calls.isStalledFor(STALL)) {
+            if (calls.isBlockedFor(STALL)) {
                 return;
             }
             parts.timer().pause(DeployedStack.POLL);
         }
+    }
+
+    /** Whether the trap has caught its call, and waits for {@link #disturbs}. */
+    boolean holdsCall() {
+        return !hasSprung && caught.isDone();
     }
 
     boolean hasSprung() {

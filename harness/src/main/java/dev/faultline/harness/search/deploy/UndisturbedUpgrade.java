@@ -50,6 +50,17 @@ record UndisturbedUpgrade(
                 replies);
     }
 
+    /** The same, without the fields in which these replies of another undisturbed upgrade differ. */
+    UndisturbedUpgrade ignoringChangesIn(Map<Question, JourneyReply> later) {
+        Map<Question, ExpectedReply> stable = new HashMap<>(replies);
+        later.forEach((question, reply) -> stable.computeIfPresent(
+                question,
+                (any, expected) -> expected.ignoring(expected.differences(reply).stream()
+                        .map(Difference::field)
+                        .toList())));
+        return new UndisturbedUpgrade(calls, startTime, rejected, stable);
+    }
+
     List<Difference> differences(Question question, JourneyReply reply) {
         ExpectedReply expected = replies.get(question);
         return expected == null ? List.of() : expected.differences(reply);

@@ -178,6 +178,14 @@ final class WorkloadData implements StoredData {
     }
 
     @Override
+    public boolean showsFill(Map<Question, JourneyReply> replies) {
+        return reads.isEmpty()
+                || replies.values().stream()
+                        .map(reply -> reply.fields().getOrDefault("value", "null"))
+                        .anyMatch(value -> !value.equals("null") && !value.equals("[]"));
+    }
+
+    @Override
     public Function<Question, Set<String>> learnVaryingFields() {
         return question -> Set.of();
     }

@@ -5,10 +5,12 @@ import dev.faultline.harness.support.log.LogLineClassifier;
 import dev.faultline.harness.time.Await;
 import dev.faultline.harness.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /**
  * How the start of a container has ended: it is ready, it has exited, or its time has run out.
@@ -21,6 +23,7 @@ public record StartOutcome(
         String container, boolean isReady, OptionalInt exitCode, Duration timeout, List<String> log) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int LINES_KEPT = 12;
+    private static final Pattern EXCEPTION = Pattern.compile("\\w(Error|Exception): ");
 
     public StartOutcome {
         log = List.copyOf(log);
@@ -47,18 +50,25 @@ public record StartOutcome(
 
     /** The first error and the last messages of the container's latest start, without secrets. */
     public static List<String> logOf(DeployedContainer container) {
-        return LogLineClassifier.summary(container.lastLines(), LINES_KEPT).stream()
-                .map(line -> Excerpts.line(line.stripTrailing()))
-                .toList();
+        List<String> lines = container.lastLines();
+        List<String> log = new ArrayList<>(LogLineClassifier.summary(lines, LINES_KEPT));
+        lastException(lines).filter(line -> !log.contains(line)).ifPresent(line -> log.addAll(0, List.of(line, "...")));
+        return log.stream().map(line -> Excerpts.line(line.stripTrailing())).toList();
     }
 
-    /** The last line that reports an error, which is usually the innermost cause, or else the last line. */
+    /** The last exception, which is usually the innermost cause, or else the last error, or else the last line. */
     public static Optional<String> errorIn(List<String> log) {
-        return log.stream()
-                .filter(LogLineClassifier::isError)
-                .reduce((first, last) -> last)
+        return lastException(log)
+                .or(() -> log.stream().filter(LogLineClassifier::isError).reduce((first, last) -> last))
                 .or(() -> log.stream().reduce((first, last) -> last))
                 .map(String::strip);
+    }
+
+    private static Optional<String> lastException(List<String> lines) {
+        return lines.stream()
+                .filter(line -> LogLineClassifier.isError(line)
+                        && EXCEPTION.matcher(line).find())
+                .reduce((first, last) -> last);
     }
 
     /** Such as {@code api-2 exited with 1; its log says: no such column}. */

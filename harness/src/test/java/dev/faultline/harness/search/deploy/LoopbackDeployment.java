@@ -46,6 +46,8 @@ final class LoopbackDeployment implements Recorder, Progress, SearchSamples {
     /** Whether clients connect to the replicas, and not to a balancer that takes those that are ready in turn. */
     boolean choosesReplica = true;
 
+    Duration recoveryTime = Duration.ofMillis(300);
+
     private final Clock clock = Clock.system();
     private final AtomicInteger turn = new AtomicInteger();
     private final SearchTimer timer = new SearchTimer(clock, () -> false);
@@ -91,7 +93,7 @@ final class LoopbackDeployment implements Recorder, Progress, SearchSamples {
     private DeploymentParts parts() {
         Topology topology =
                 new Topology(List.of(), List.of(new Topology.Group("api", NODES, 1, List.of(), false)), List.of());
-        DeployedStack stack = new DeployedStack(notes, topology, timer, Duration.ofSeconds(3));
+        DeployedStack stack = new DeployedStack(notes, topology, timer, Duration.ofSeconds(30));
         OnDemandOperations operations = new OnDemandOperations(new DrawnOperations(Generators.then()), NODES.size());
         SearchFault fault = new SearchFault(
                 any -> 1, operations, timer, new SearchFault.Changes(new TreeSet<>(NODES), "upgrade", stack::proof));
@@ -102,7 +104,7 @@ final class LoopbackDeployment implements Recorder, Progress, SearchSamples {
                 choosesReplica ? NODES : List.of("n0"),
                 operations,
                 fault,
-                Duration.ofMillis(300),
+                recoveryTime,
                 timer,
                 progress);
     }

@@ -11,8 +11,10 @@ import dev.faultline.harness.search.record.DeploymentSeen.Failure;
 import dev.faultline.harness.search.record.SearchRecord;
 import dev.faultline.harness.search.record.Trial;
 import dev.faultline.harness.search.record.Trial.Outcome;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -93,7 +95,47 @@ class MigrationSearchTest {
                 .singleElement()
                 .extracting(Failure::sentence)
                 .asString()
-                .contains("a stuck lock remained: n1 was not ready within 3 s");
+                .contains("a stuck lock remained: n1 was not ready within");
+    }
+
+    @Test
+    void aLockWhoseLeaseEndsWithinTheRecoveryTimeIsOnlyAWarning() throws Exception {
+        search.recoveryTime = Duration.ofSeconds(20);
+        migrateWith();
+        notes.startUp = replica -> {
+            long leaseEnd = System.nanoTime() + Duration.ofSeconds(7).toNanos();
+            replica.await(() -> !notes.database.marks.contains("busy") || System.nanoTime() > leaseEnd);
+            if (!notes.database.marks.contains("history")) {
+                replica.tryExecute("busy");
+                replica.execute("cents+history+drop-busy");
+            }
+        };
+
+        SearchRecord record = search.migrate("kill after api/db POST /busy = 200 during upgrade");
+
+        assertThat(record.trials()).extracting(Trial::outcome).containsExactly(Outcome.PASSED);
+        assertThat(seen(record).warnings()).singleElement().asString().contains("went away within the recovery time");
+    }
+
+    @Test
+    void aFieldThatOnlyTimeChangesIsNoWrongData() throws Exception {
+        migrateWith("cents+history");
+        AtomicInteger starts = new AtomicInteger();
+        notes.startUp = notes.startUp.andThen(replica -> starts.incrementAndGet());
+        notes.shown = (replica, price) -> Map.of("$.age", starts.get() > 4 ? "a minute" : "a moment");
+
+        assertThat(search.migrate("kill every-migration-call").trials())
+                .extracting(Trial::outcome)
+                .containsExactly(Outcome.PASSED);
+    }
+
+    @Test
+    void dataThatNoReadShowsIsNoEvidence() throws Exception {
+        migrateWith("cents+history");
+        notes.shown = (replica, price) -> Map.of("$.length", "0");
+
+        assertThat(search.migrate("every-migration-call").unfinished())
+                .contains("no read shows what the old version had written");
     }
 
     @Test
