@@ -45,6 +45,7 @@ class SettingsSchemaTest {
             CLIENT + ", once: {@ command: ls}, leader: {@ url: 'http://{host}:80/'}",
             CLIENT + ", actions: {act: {@ type: fault, run: {@ local: ls}}}",
             CLIENT + ", backup: {@ take: ls, restore: ls}, monitoring: {@ scrape: 80}, guarantees: {@}",
+            CLIENT + ", upgrade: {@ to: next.yaml}",
             CLIENT + ", assertions: {@ in: db}, logs: {@ fatal: a}",
             "client: {@ probe: {@ request: GET /}, unique-ids: {@ request: POST /}}",
             "client: {login: {@ request: POST /, capture: {token: /token}}, probe: 'GET /{token}'}",
