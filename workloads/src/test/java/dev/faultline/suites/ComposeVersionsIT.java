@@ -74,8 +74,9 @@ class ComposeVersionsIT {
             environment: {SIZE: 1}
             volumes: [/anonymous]
           same: {image: *base, init: true, command: [sleep, infinity]}
+          assets: {image: *base, command: [echo, collected]}
         volumes: {named: }
-        x-faultline: {nodes: app, port: 8000, data: /disk, client: [cat], upgrade: {to: next.yaml}}
+        x-faultline: {nodes: app, port: 8000, data: /disk, client: [cat], once: ls, upgrade: {to: next.yaml}}
         """;
     private static final String NEXT = """
         services:
@@ -122,6 +123,8 @@ class ComposeVersionsIT {
         NodeDisk.mount(cluster, system);
         cluster.each(cluster.nodes(), node -> system.start(node, cluster, options, true));
         eventually(() -> system.recovered(cluster, PATIENCE).isEmpty());
+        eventually(() -> container("assets").exitCode().isPresent());
+        deployment.noteCompletedServices();
     }
 
     @AfterAll
@@ -166,7 +169,17 @@ class ComposeVersionsIT {
     void the_services_of_both_versions_are_listed_in_their_order() {
         assertThat(deployment.services())
                 .map(service -> service.name() + " " + service.isJob() + " " + service.isChanged())
-                .containsExactly("migrate true true", "app false true", "cache false true", "same false false");
+                .containsExactly(
+                        "migrate true true",
+                        "app false true",
+                        "cache false true",
+                        "same false false",
+                        "assets true false");
+    }
+
+    @Test
+    void a_setup_command_in_a_changed_service_is_named_because_it_does_not_run_again() {
+        assertThat(deployment.setupNotRepeated()).containsExactly("x-faultline.once");
     }
 
     @Test
@@ -201,8 +214,8 @@ class ComposeVersionsIT {
         assertThat(cluster.environment().get("container.n1")).endsWith("(faultline/two-versions-app-new)");
         assertThat(deployment.timeline().changes())
                 .filteredOn(change -> "n1".equals(change.node()))
-                .map(change -> change.version())
-                .containsExactly(OLD, NEW, OLD);
+                .map(change -> change.isNew())
+                .containsExactly(false, true, false);
     }
 
     private String log(Node node, int lines) throws IOException {
@@ -251,6 +264,13 @@ class ComposeVersionsIT {
         assertThat(guests.address("cache")).contains(address);
         assertThat(on(cluster.node("n1"), "getent hosts cache")).startsWith(address);
         assertThat(cache.proof().orElseThrow().settingsDigest()).isNotEqualTo(old.settingsDigest());
+        assertThat(DockerProvider.client()
+                        .inspectContainerCmd(cache.proof().orElseThrow().containerId())
+                        .exec()
+                        .getConfig()
+                        .getLabels())
+                .as("the anonymous volumes that a sweep must remove")
+                .containsKey("dev.faultline.volumes");
         eventually(() -> neighbourLog("cache").equals("size 1\nsize 1\nsize 2\n"));
     }
 

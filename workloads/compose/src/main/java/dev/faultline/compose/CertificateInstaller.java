@@ -2,6 +2,7 @@ package dev.faultline.compose;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
+import dev.faultline.compose.file.ComposeFile;
 import dev.faultline.compose.service.Service;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Excerpts;

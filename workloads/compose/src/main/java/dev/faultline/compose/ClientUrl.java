@@ -1,6 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.clients.Login;
+import dev.faultline.compose.file.SecretFinder;
 import dev.faultline.compose.init.UnresolvedProbePath;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.secret.Secret;

@@ -24,6 +24,9 @@ final class ClusterVersions {
     /** The containers that the deployment has stopped, and not started since. */
     private final Set<String> stopped = ConcurrentHashMap.newKeySet();
 
+    /** The services that have ended by themselves with 0 on the old version. */
+    private final Set<String> completed = ConcurrentHashMap.newKeySet();
+
     /** The version whose jobs and order a start without data follows. */
     private volatile StackVersion ofSetup = StackVersion.OLD;
 
@@ -38,6 +41,14 @@ final class ClusterVersions {
 
     UpgradePlan plan() {
         return plan;
+    }
+
+    boolean isJob(String service) {
+        return completed.contains(service) || plan.order().isJob(service);
+    }
+
+    void noteCompleted(String service) {
+        completed.add(service);
     }
 
     boolean isChanged(String service) {
@@ -80,7 +91,7 @@ final class ClusterVersions {
                     container,
                     service,
                     node,
-                    plan.order().isJob(service),
+                    isJob(service),
                     isChanged(service),
                     version == StackVersion.NEW,
                     image,

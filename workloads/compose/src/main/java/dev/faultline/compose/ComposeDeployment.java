@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.system.version.DeployedContainer;
@@ -9,6 +10,7 @@ import dev.faultline.harness.system.version.record.VersionTimeline;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** The services of a Compose stack on one cluster. */
@@ -20,7 +22,7 @@ record ComposeDeployment(Cluster cluster, ClusterVersions state) implements Depl
         return order.services().stream()
                 .map(name -> new Service(
                         name,
-                        order.isJob(name),
+                        state.isJob(name),
                         state.isChanged(name),
                         order.dependsOn(name),
                         List.<DeployedContainer>copyOf(places(name))))
@@ -30,6 +32,21 @@ record ComposeDeployment(Cluster cluster, ClusterVersions state) implements Depl
     /** Lists each container in the timeline with the old version. */
     void begin() {
         state.plan().order().services().forEach(name -> places(name).forEach(place -> place.record(StackVersion.OLD)));
+    }
+
+    @Override
+    public void noteCompletedServices() {
+        state.plan().order().services().stream()
+                .filter(name -> places(name).stream()
+                        .allMatch(place ->
+                                place.node().isEmpty() && place.exitCode().equals(OptionalInt.of(0))))
+                .forEach(state::noteCompleted);
+    }
+
+    @Override
+    public List<String> setupNotRepeated() {
+        boolean any = state.plan().order().runSetupCommands().stream().anyMatch(state::isChanged);
+        return any ? List.of(ComposeFile.SECTION + ".once") : List.of();
     }
 
     private List<ContainerPlace> places(String service) {

@@ -1,5 +1,7 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SourceFiles;
 import dev.faultline.compose.section.DeclaredTest;
 import dev.faultline.compose.section.StatedGuarantees;
 import dev.faultline.compose.yaml.Setting;

@@ -1,6 +1,13 @@
 package dev.faultline.compose;
 
 import dev.faultline.clients.support.OwnLoadClients;
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.DotEnv;
+import dev.faultline.compose.file.OtherVersion;
+import dev.faultline.compose.file.PortableFileRewriter;
+import dev.faultline.compose.file.SecretFinder;
+import dev.faultline.compose.file.SourceFiles;
+import dev.faultline.compose.file.UsedVariables;
 import dev.faultline.compose.section.AssertionsSetting;
 import dev.faultline.compose.section.BackupSetting;
 import dev.faultline.compose.section.MonitoringSetting;

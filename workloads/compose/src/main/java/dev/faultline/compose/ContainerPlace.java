@@ -163,7 +163,7 @@ record ContainerPlace(Cluster cluster, ClusterVersions state, String service, in
                             .readiness()
                             .failure(node.get())
                             .isEmpty()
-                    : !state.plan().order().isJob(service)
+                    : !state.isJob(service)
                             && Guests.of(cluster)
                                     .checkFailure(neighbour(required()))
                                     .isEmpty();

@@ -1,6 +1,7 @@
 package dev.faultline.compose;
 
 import dev.faultline.checkers.input.SettingException;
+import dev.faultline.compose.file.ComposeFile;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.fault.catalogue.Faults;
 import dev.faultline.harness.fault.catalogue.OptInKinds;

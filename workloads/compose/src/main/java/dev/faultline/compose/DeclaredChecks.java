@@ -4,6 +4,8 @@ import dev.faultline.clients.Login;
 import dev.faultline.clients.http.CommandCondition;
 import dev.faultline.clients.http.HttpCheckProbe;
 import dev.faultline.clients.http.HttpClients;
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SecretCandidate;
 import dev.faultline.compose.section.CommandCheckProbe;
 import dev.faultline.compose.service.Service;
 import dev.faultline.compose.yaml.Project;

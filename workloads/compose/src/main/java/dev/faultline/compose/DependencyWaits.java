@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.GuestCheck;

@@ -1,5 +1,7 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.VersionPair;
 import dev.faultline.compose.service.DependsOnCondition;
 import dev.faultline.compose.service.Service;
 import java.util.Comparator;
@@ -77,6 +79,14 @@ final class DeploymentOrder {
                         .flatMap(other -> other.needs().stream())
                         .anyMatch(need -> need.service().equals(service)
                                 && need.condition().equals(DependsOnCondition.COMPLETED));
+    }
+
+    /** The services in whose first node a command of {@code once} runs. */
+    List<String> runSetupCommands() {
+        return settings.once().stream()
+                .filter(step -> step.service().isEmpty())
+                .map(step -> step.among().get(0).name())
+                .toList();
     }
 
     /** The services that it waits for in either version. */

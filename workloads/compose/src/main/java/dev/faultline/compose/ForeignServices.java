@@ -1,5 +1,8 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SecretFinder;
+import dev.faultline.compose.file.UpgradeSetting;
 import dev.faultline.compose.init.DraftTarget;
 import dev.faultline.compose.init.SectionDraft;
 import dev.faultline.compose.init.StackObserver;

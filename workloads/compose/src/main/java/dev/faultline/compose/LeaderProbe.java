@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Excerpts;

@@ -2,6 +2,8 @@ package dev.faultline.compose;
 
 import dev.faultline.checkers.input.SettingException;
 import dev.faultline.clients.Login;
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SecretFinder;
 import dev.faultline.compose.yaml.LocatedException;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.tls.ClientTls;

@@ -1,5 +1,7 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SourceFiles;
 import dev.faultline.compose.init.StackObserver;
 import dev.faultline.compose.requests.RequestFile;
 import dev.faultline.compose.section.BlockedComment;

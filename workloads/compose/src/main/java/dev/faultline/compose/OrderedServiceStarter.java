@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
 import dev.faultline.compose.service.DependsOnCondition;
 import dev.faultline.compose.service.Service;
 import dev.faultline.harness.cluster.Cluster;

@@ -1,6 +1,12 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.OtherVersion;
+import dev.faultline.compose.file.SourceFiles;
+import dev.faultline.compose.file.UpgradeSetting;
+import dev.faultline.compose.file.VersionPair;
 import dev.faultline.compose.service.Service;
+import dev.faultline.compose.service.ServiceImage;
 import dev.faultline.compose.service.VersionImageNames;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.cluster.Cluster;
@@ -15,9 +21,11 @@ import dev.faultline.harness.system.version.UpgradeChoice;
 import dev.faultline.harness.time.Clock;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -105,8 +113,10 @@ final class StackVersions implements HasTwoVersions {
             throw new IllegalArgumentException("an upgrade needs the setting " + ComposeFile.SECTION + "."
                     + UpgradeSetting.KEY + ", or --option " + Upgradable.UPGRADE_TO + "=IMAGE");
         }
-        VersionPair versions =
-                VersionPair.of(own.file(), document(StackVersion.OLD), withImage(document(StackVersion.NEW), choice));
+        VersionPair declared = VersionPair.of(own.file(), document(StackVersion.OLD), document(StackVersion.NEW));
+        VersionPair versions = choice.image().isEmpty()
+                ? declared
+                : VersionPair.of(own.file(), document(StackVersion.OLD), withImage(declared, choice));
         return new UpgradePlan(
                 versions,
                 new DeploymentOrder(versions, settings),
@@ -132,12 +142,26 @@ final class StackVersions implements HasTwoVersions {
         return describing(version).map(OtherVersion::name).orElse(ownName);
     }
 
-    private static Setting withImage(Setting top, UpgradeChoice choice) {
-        return top.changed(part -> !part.name().equals("services")
-                ? part
-                : part.changed(service -> choice.services().contains(service.name())
-                        ? VersionImageNames.onlyImage(service, choice.image())
-                        : service));
+    /** The chosen services get the image, and so do the jobs that run theirs, and any service that needs their build. */
+    private Setting withImage(VersionPair declared, UpgradeChoice choice) {
+        DeploymentOrder order = new DeploymentOrder(declared, settings);
+        Set<String> switched = new HashSet<>(choice.services());
+        for (String name : choice.services()) {
+            ServiceImage image =
+                    declared.service(name, StackVersion.NEW).orElseThrow().image();
+            declared.next().services().values().stream()
+                    .filter(service -> service.image().isMadeLike(image))
+                    .filter(service -> order.isJob(service.name())
+                            || (image.isBuilt() && !service.image().isBuilt()))
+                    .forEach(service -> switched.add(service.name()));
+        }
+        return declared.next()
+                .top()
+                .changed(part -> !part.name().equals("services")
+                        ? part
+                        : part.changed(service -> switched.contains(service.name())
+                                ? VersionImageNames.onlyImage(service, choice.image())
+                                : service));
     }
 
     @Override

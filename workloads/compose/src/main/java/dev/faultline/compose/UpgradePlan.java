@@ -1,5 +1,6 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.VersionPair;
 import dev.faultline.compose.service.Service;
 import dev.faultline.harness.system.version.StackVersion;
 import java.util.Comparator;

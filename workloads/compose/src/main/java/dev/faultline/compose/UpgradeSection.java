@@ -1,5 +1,9 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SecretFinder;
+import dev.faultline.compose.file.SourceFiles;
+import dev.faultline.compose.file.UpgradeSetting;
 import dev.faultline.compose.init.UpgradeDraft;
 import dev.faultline.compose.section.DeclaredTest;
 import dev.faultline.compose.yaml.Setting;

@@ -1,5 +1,7 @@
 package dev.faultline.compose;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.OtherVersion;
 import dev.faultline.compose.service.OutsideSetting;
 import dev.faultline.compose.service.Service;
 import dev.faultline.harness.cluster.HostSettings;

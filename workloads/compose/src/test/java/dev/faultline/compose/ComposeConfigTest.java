@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SourceFiles;
 import dev.faultline.compose.yaml.EnvFile;
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.ResolvedYamlWriter;

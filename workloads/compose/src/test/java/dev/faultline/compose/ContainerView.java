@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HostConfig;
+import dev.faultline.compose.file.ComposeFile;
 import dev.faultline.compose.service.ConfigsAndSecrets;
 import dev.faultline.compose.service.MountPoint;
 import dev.faultline.compose.service.Service;

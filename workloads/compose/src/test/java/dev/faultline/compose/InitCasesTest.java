@@ -3,6 +3,9 @@ package dev.faultline.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SecretFinder;
+import dev.faultline.compose.file.SourceFiles;
 import dev.faultline.harness.secret.Placeholders;
 import dev.faultline.harness.secret.Secrets;
 import java.io.IOException;

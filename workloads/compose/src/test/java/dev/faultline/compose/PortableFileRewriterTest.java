@@ -2,6 +2,8 @@ package dev.faultline.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.SourceFiles;
 import dev.faultline.compose.service.Environment;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.launch.ComposeInputs;

@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import dev.faultline.compose.file.ComposeFile;
+import dev.faultline.compose.file.OtherVersion;
+import dev.faultline.compose.file.SecretFinder;
+import dev.faultline.compose.file.SourceFiles;
+import dev.faultline.compose.file.VersionPair;
 import dev.faultline.compose.service.Environment;
 import dev.faultline.compose.service.MountPoint;
 import dev.faultline.compose.service.Service;
@@ -212,6 +217,17 @@ class UpgradeSettingTest {
         assertThat(plan.nameOf(NEW)).isEqualTo("acme/web:2");
         assertThatThrownBy(() -> plan(file, Map.of(), UpgradeChoice.AS_DECLARED))
                 .hasMessageContaining("x-faultline.upgrade");
+    }
+
+    @Test
+    void the_option_also_switches_a_job_that_runs_the_same_image() throws IOException {
+        Path file = write(
+                "{to: next.yaml}", MIGRATION.replace("acme/migrate:2", "acme/api:1") + ", tool: {image: 'acme/api:1'}");
+
+        UpgradePlan plan = plan(file, Map.of(), new UpgradeChoice("acme/api:2", Set.of("api")));
+
+        assertThat(service(plan, "migrate", NEW).image().name()).isEqualTo("acme/api:2");
+        assertThat(service(plan, "tool", NEW).image().name()).isEqualTo("acme/api:1");
     }
 
     @Test

@@ -302,6 +302,13 @@ final class ClusterContainers {
 
     private String make(String name, CreateContainerCmd command) {
         Map<String, String> all = new TreeMap<>(labels);
+        List<String> adopted = volumes.stream()
+                .map(Resource::id)
+                .filter(id -> !id.startsWith(prefix))
+                .toList();
+        if (!adopted.isEmpty()) {
+            all.put(OwnerLabel.VOLUMES_LABEL, String.join(",", adopted));
+        }
         if (command.getLabels() != null) {
             command.getLabels().forEach(all::putIfAbsent);
         }

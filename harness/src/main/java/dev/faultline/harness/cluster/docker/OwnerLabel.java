@@ -24,6 +24,9 @@ record OwnerLabel(long pid, long start, String boot, String namespace) {
     /** On every container and network: the run's name. */
     static final String RUN_LABEL = "dev.faultline.run";
 
+    /** On a container, the anonymous volumes of its cluster that containers mount by name, separated by commas. They have no labels. */
+    static final String VOLUMES_LABEL = "dev.faultline.volumes";
+
     private static final Path PROC = Path.of("/proc");
 
     /** The state of an owner, as far as this process can determine it. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,10 +63,7 @@ public final class Sweep {
                 .map(network -> new Resource(network.getId(), network.getName()))
                 .toList();
 
-        List<Resource> deadVolumes = volumes(client).stream()
-                .filter(volume -> isDead(volume.getLabels(), running, observer))
-                .map(volume -> new Resource(volume.getName(), volume.getName()))
-                .toList();
+        List<Resource> deadVolumes = deadVolumes(client, containers, labels -> isDead(labels, running, observer));
 
         // A tag can have no labels, so that of a cluster lives as long as the cluster's network.
         networks.stream()
@@ -86,6 +84,22 @@ public final class Sweep {
         Stream<Resource> removed =
                 Stream.of(deadContainers, deadNetworks, deadVolumes).flatMap(List::stream);
         return Stream.concat(removed.map(Resource::name), deadTags.stream()).toList();
+    }
+
+    private static List<Resource> deadVolumes(
+            DockerClient client, List<Container> containers, Predicate<Map<String, String>> isDead) {
+        Stream<String> labelled = volumes(client).stream()
+                .filter(volume -> isDead.test(volume.getLabels()))
+                .map(InspectVolumeResponse::getName);
+        Stream<String> anonymous = containers.stream()
+                .map(Container::getLabels)
+                .filter(isDead)
+                .flatMap(labels -> Stream.ofNullable(labels.get(OwnerLabel.VOLUMES_LABEL)))
+                .flatMap(names -> Stream.of(names.split(",")));
+        return Stream.concat(labelled, anonymous)
+                .distinct()
+                .map(name -> new Resource(name, name))
+                .toList();
     }
 
     /** Docker may return null instead of an empty list. */

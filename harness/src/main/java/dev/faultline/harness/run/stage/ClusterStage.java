@@ -31,15 +31,14 @@ public record ClusterStage(RunContext run) {
         }
         long began = run.clock.nanos();
         Consumer<String> pulls = line -> run.progress.step("pull", line, run.millisSince(began));
-        boolean upgrades = OldVersionStart.isNeeded(test);
+        boolean upgrades = StackUpgrade.isIn(test);
         if (!upgrades
                 && test.system() instanceof PullsImages system
                 && run.provider.offers(Capability.LOCAL_CONTAINERS)) {
             system.pullImages(pulls);
         }
-        List<String> images = upgrades
-                ? OldVersionStart.makeImages(test, pulls)
-                : test.system().makeImages();
+        List<String> images =
+                upgrades ? StackUpgrade.makeImages(test, pulls) : test.system().makeImages();
         if (!images.isEmpty()) {
             run.progress.step("images", String.join(" ", images), run.millisSince(began));
         }

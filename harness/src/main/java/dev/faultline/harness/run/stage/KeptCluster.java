@@ -53,7 +53,7 @@ public final class KeptCluster implements AutoCloseable {
                                 .size()
                         <= 1
                 && test.settings().isDefault(Setting.TRAP)
-                && !OldVersionStart.isNeeded(test)
+                && !StackUpgrade.isIn(test)
                 && !DiskFault.in(test.plan())
                 && TierFaultCatalog.in(test.plan(), system).isEmpty()
                 && test.monitoring().equals(Monitoring.NONE)

@@ -116,7 +116,7 @@ public final class ParticipantFactory {
     /** The participants that choose the first version, or change or follow the clients' operations. */
     private static List<RunParticipant> ofOperations(RunContext run) {
         List<RunParticipant> all = new ArrayList<>();
-        if (OldVersionStart.isNeeded(run.test)) {
+        if (StackUpgrade.isIn(run.test)) {
             all.add(new OldVersionStart(run));
         }
         KeptCluster kept = run.kept;

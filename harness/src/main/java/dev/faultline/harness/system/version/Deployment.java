@@ -12,6 +12,14 @@ public interface Deployment {
     /** A short name for messages, such as {@code shop:2.0}, or the override file if no image differs. */
     String nameOf(StackVersion version);
 
+    /** From now on, each service that is no node and has exited with 0 counts as a job. Call it before anything is stopped. */
+    default void noteCompletedServices() {}
+
+    /** The settings of setup commands that ran in a changed service on the old version, and that a deployment does not repeat. */
+    default List<String> setupNotRepeated() {
+        return List.of();
+    }
+
     /** The versions of its containers so far, with the times of the clock that it began with. */
     VersionTimeline timeline();
 

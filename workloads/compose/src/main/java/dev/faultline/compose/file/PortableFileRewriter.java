@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.yaml.ResolvedYamlWriter;
 import dev.faultline.compose.yaml.Setting;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Rewrites a Compose file so that it works in another directory and holds no private value, and finds the files that it uses. */
-final class PortableFileRewriter {
+public final class PortableFileRewriter {
     /** The settings whose whole value is a local path. An item of a list has an empty key. */
     private static final Pattern PATH = Pattern.compile("services/[^/]+/((env|label)_file(/|/?/path)?|build(/context)?)"
             + "|(configs|secrets)/[^/]+/file|volumes/[^/]+/driver_opts/device"
@@ -48,7 +48,8 @@ final class PortableFileRewriter {
         this.directory = file.project().path(".");
     }
 
-    static ComposeInputs of(ComposeFile file, SourceFiles sources, SecretFinder secrets, RecordedVariables variables) {
+    public static ComposeInputs of(
+            ComposeFile file, SourceFiles sources, SecretFinder secrets, RecordedVariables variables) {
         PortableFileRewriter portable = new PortableFileRewriter(file);
         // A secret from .env is recorded as unset.
         Stream.concat(variables.secret().stream(), variables.unset().stream())

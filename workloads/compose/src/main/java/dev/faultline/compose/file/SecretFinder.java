@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Adds the secrets of a Compose file, which their names and places reveal, and its {@linkplain PrivateValueFinder private values} to the
  * {@link Secrets} of the process.
  */
-final class SecretFinder {
+public final class SecretFinder {
     /** How much of a secret file is read. This is enough for keys and certificate chains. */
     private static final int FILE_BYTES_MAX = 64 * 1024;
 
@@ -61,18 +61,18 @@ final class SecretFinder {
                 file.top(), written, other.map(version -> version.file().top()));
     }
 
-    static SecretFinder of(ComposeFile file, SourceFiles sources) {
+    public static SecretFinder of(ComposeFile file, SourceFiles sources) {
         return of(file, sources, Optional.empty());
     }
 
     /** Where the file's structure depends on a variable, secrets are found by their names and values alone. */
-    static SecretFinder of(ComposeFile file, SourceFiles sources, Optional<OtherVersion> other) {
+    public static SecretFinder of(ComposeFile file, SourceFiles sources, Optional<OtherVersion> other) {
         return new SecretFinder(file, sources.unfilled(file.project()).map(UpgradeSetting::removeFrom), other)
                 .searchAll();
     }
 
     /** @param written the file before its variables were filled in, if that is known */
-    static SecretFinder of(ComposeFile file, Optional<Setting> written) {
+    public static SecretFinder of(ComposeFile file, Optional<Setting> written) {
         return new SecretFinder(file, written, Optional.empty()).searchAll();
     }
 
@@ -175,7 +175,7 @@ final class SecretFinder {
     }
 
     /** The file before its variables were filled in, if that is known. */
-    Optional<Setting> asWritten() {
+    public Optional<Setting> asWritten() {
         return written;
     }
 
@@ -190,7 +190,7 @@ final class SecretFinder {
         }
     }
 
-    boolean runsLocalPrograms() {
+    public boolean runsLocalPrograms() {
         return privateValues.runsLocalPrograms();
     }
 
@@ -217,19 +217,19 @@ final class SecretFinder {
     }
 
     /** The value of the setting {@code password} or {@code token}, which is a secret wherever it comes from. */
-    String password(Setting setting) {
+    public String password(Setting setting) {
         String value = PasswordSetting.read(setting, file);
         add(Secret.of(setting.name(), value));
         return value;
     }
 
     /** Whether a service gets exactly this as a secret, and not as part of a URL. */
-    boolean isGivenToService(String value) {
+    public boolean isGivenToService(String value) {
         return givenToServices.contains(value);
     }
 
     /** The values that a password in the client's URL may have come from. */
-    Stream<String> candidates() {
+    public Stream<String> candidates() {
         Stream<String> given = givenToServices.stream().flatMap(value -> {
             String encoded = URLEncoder.encode(value, UTF_8);
             return Stream.of(value, encoded, encoded.replace("+", "%20"));
@@ -239,7 +239,7 @@ final class SecretFinder {
 
     /** The file as plain lists and maps, with its secrets masked. */
     @Nullable
-    Object masked() {
+    public Object masked() {
         return masked(ComposeFile::top, Set.of(), version -> (scalar, masked) -> masked);
     }
 
@@ -251,7 +251,7 @@ final class SecretFinder {
      * @param change for a version, gets each text and its masked form, and returns what the result has in its place
      */
     @Nullable
-    Object masked(
+    public Object masked(
             Function<ComposeFile, Setting> document,
             Set<String> hidden,
             Function<ComposeFile, BiFunction<SecretCandidate, String, String>> change) {

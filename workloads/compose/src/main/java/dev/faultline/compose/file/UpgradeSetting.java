@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.harness.system.version.StackVersion;
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the value of {@code from} or {@code to}: override files, or a mapping that is a whole Compose file
  */
-record UpgradeSetting(Setting source, boolean sideBySide, boolean rollback) {
-    static final String KEY = "upgrade";
+public record UpgradeSetting(Setting source, boolean sideBySide, boolean rollback) {
+    public static final String KEY = "upgrade";
     private static final String FROM = "from";
     private static final String TO = "to";
     private static final String SIDE_BY_SIDE = "side-by-side";
@@ -45,7 +45,7 @@ record UpgradeSetting(Setting source, boolean sideBySide, boolean rollback) {
     }
 
     /** The version that the setting describes. */
-    StackVersion version() {
+    public StackVersion version() {
         return source.name().equals(FROM) ? StackVersion.OLD : StackVersion.NEW;
     }
 
@@ -62,7 +62,7 @@ record UpgradeSetting(Setting source, boolean sideBySide, boolean rollback) {
      * @param own the Compose file as plain maps and lists
      * @param other the other version in the same form
      */
-    Map<Object, Object> addTo(@Nullable Object own, @Nullable Object other) {
+    public Map<Object, Object> addTo(@Nullable Object own, @Nullable Object other) {
         Map<Object, Object> upgrade = new LinkedHashMap<>();
         upgrade.put(SIDE_BY_SIDE, sideBySide);
         upgrade.put(ROLLBACK, rollback);

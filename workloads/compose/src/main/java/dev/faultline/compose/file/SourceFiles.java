@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.yaml.Project;
 import dev.faultline.compose.yaml.Setting;
@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * @param names their names in error messages, in the same order
  * @param start the directory of the file that the command names, where the user would run {@code docker compose}
  */
-record SourceFiles(String word, List<Path> paths, List<String> names, Path start) {
-    static final List<String> DEFAULT_NAMES =
+public record SourceFiles(String word, List<Path> paths, List<String> names, Path start) {
+    public static final List<String> DEFAULT_NAMES =
             List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
     private static final List<String> OVERRIDE_NAMES = List.of(
             "compose.override.yml",
@@ -38,7 +38,7 @@ record SourceFiles(String word, List<Path> paths, List<String> names, Path start
      * Expands a path, or several separated by commas. If a file has one of Compose's default names, its override file
      * is added. If {@code COMPOSE_FILE} lists the file, all files of that list are used.
      */
-    static SourceFiles of(Path path, String name, Map<String, String> environment) {
+    public static SourceFiles of(Path path, String name, Map<String, String> environment) {
         List<Path> listed = listedWith(path, environment);
         if (!listed.isEmpty()) {
             return new SourceFiles(
@@ -116,7 +116,7 @@ record SourceFiles(String word, List<Path> paths, List<String> names, Path start
     }
 
     /** These files, and then further ones that override them. */
-    SourceFiles followedBy(List<Path> overrides) {
+    public SourceFiles followedBy(List<Path> overrides) {
         return new SourceFiles(
                 word,
                 Stream.concat(paths.stream(), overrides.stream()).toList(),
@@ -135,7 +135,7 @@ record SourceFiles(String word, List<Path> paths, List<String> names, Path start
     }
 
     /** The directory to which paths in the files are relative. */
-    Path folder() {
+    public Path folder() {
         return folder(paths.get(0));
     }
 
@@ -164,12 +164,12 @@ record SourceFiles(String word, List<Path> paths, List<String> names, Path start
     }
 
     /** Merges the files, and resolves {@code extends} and {@code include}. */
-    Setting read(Project project, YamlLoader reading) {
+    public Setting read(Project project, YamlLoader reading) {
         return read(project, reading, List.of());
     }
 
     /** @param way the chain of includes that has led to these files */
-    Setting read(Project project, YamlLoader reading, List<Path> way) {
+    public Setting read(Project project, YamlLoader reading, List<Path> way) {
         List<Path> further = new ArrayList<>(way);
         further.add(paths.get(0).toAbsolutePath().normalize());
         IncludedFiles inclusion = new IncludedFiles(this, reading, further);

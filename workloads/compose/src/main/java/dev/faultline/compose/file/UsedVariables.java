@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.section.DeclaredTest;
 import dev.faultline.compose.yaml.Setting;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The variables that decide which system a Compose file describes. A value from {@code .env} is recorded like one from the shell, so that a
  * repetition has it even if that file has changed. A private value from {@code .env} is recorded as unset, so that a repetition reads it there again.
  */
-final class UsedVariables {
+public final class UsedVariables {
     private static final String FILE = "COMPOSE_FILE";
     private static final String SEPARATOR = "COMPOSE_PATH_SEPARATOR";
     private static final String NO_DOT_ENV = "COMPOSE_DISABLE_ENV_FILE";
@@ -35,7 +35,7 @@ final class UsedVariables {
      *
      * @param shell the environment of this process
      */
-    static RecordedVariables of(
+    public static RecordedVariables of(
             ComposeFile file, SourceFiles sources, Map<String, String> shell, SecretFinder secrets) {
         Map<String, String> known = file.project().variables();
         Set<String> names = names(file, shell);

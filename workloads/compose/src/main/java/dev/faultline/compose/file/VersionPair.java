@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.service.Service;
 import dev.faultline.compose.service.ServiceImage;
@@ -13,31 +13,31 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The two versions of a stack. They agree on the volumes' names, and share each image that both get in the same way. */
-record VersionPair(ComposeFile old, ComposeFile next) {
+public record VersionPair(ComposeFile old, ComposeFile next) {
 
     /** Reads both documents as versions of this file, whose images they share too. */
-    static VersionPair of(ComposeFile own, Setting old, Setting next) {
+    public static VersionPair of(ComposeFile own, Setting old, Setting next) {
         Volumes volumes = new Volumes(old, ComposeFile.enabled(old, own.project()));
         Volumes later = volumes.sharedWith(next, ComposeFile.enabled(next, own.project()));
         return new VersionPair(own.version(old, volumes), own.version(next, later));
     }
 
-    ComposeFile in(StackVersion version) {
+    public ComposeFile in(StackVersion version) {
         return version == StackVersion.OLD ? old : next;
     }
 
     /** Empty if that version runs no container of the service. */
-    Optional<Service> service(String name, StackVersion version) {
+    public Optional<Service> service(String name, StackVersion version) {
         return Optional.ofNullable(in(version).services().get(name)).filter(service -> service.replicas() > 0);
     }
 
     /** The service in each version that runs it. */
-    Stream<Service> both(String name) {
+    public Stream<Service> both(String name) {
         return Stream.of(StackVersion.values()).flatMap(version -> service(name, version).stream());
     }
 
     /** The services that either version runs, in the order of the files. */
-    List<String> names() {
+    public List<String> names() {
         return Stream.of(next, old)
                 .flatMap(file -> file.services().keySet().stream())
                 .distinct()
@@ -46,14 +46,14 @@ record VersionPair(ComposeFile old, ComposeFile next) {
     }
 
     /** Compares the images by their IDs, for which it may have to pull or build them. */
-    boolean isChanged(String name) {
+    public boolean isChanged(String name) {
         List<Service> both = both(name).toList();
         return differInSettings(both)
                 || !both.get(0).image().ready().equals(both.get(1).image().ready());
     }
 
     /** The same without the engine: it compares how the images are found or built. */
-    boolean isDeclaredDifferently(String name) {
+    public boolean isDeclaredDifferently(String name) {
         List<Service> both = both(name).toList();
         return differInSettings(both)
                 || !both.get(0).image().isMadeLike(both.get(1).image());
@@ -64,7 +64,7 @@ record VersionPair(ComposeFile old, ComposeFile next) {
     }
 
     /** Pulls and builds all images, and returns the names of those that needed a command. The pulls come first, as a build may move a name. */
-    List<String> makeImages(Consumer<String> progress) {
+    public List<String> makeImages(Consumer<String> progress) {
         List<String> made = new ArrayList<>();
         Stream.of(old, next)
                 .forEach(file -> ServiceImage.pullMissing(file.services().values(), progress));

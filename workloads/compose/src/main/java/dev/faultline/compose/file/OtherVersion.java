@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.service.VersionImageNames;
 import dev.faultline.compose.yaml.Setting;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param written its document before the variables were filled in, if that is known
  * @param overrides the files that turn the Compose file into it; none if the setting holds it whole
  */
-record OtherVersion(UpgradeSetting setting, ComposeFile file, Optional<Setting> written, List<Path> overrides) {
+public record OtherVersion(UpgradeSetting setting, ComposeFile file, Optional<Setting> written, List<Path> overrides) {
 
     /**
      * Reads the version that a file's setting {@code upgrade} names; empty without that setting. The variables that it looks up are added
@@ -26,7 +26,7 @@ record OtherVersion(UpgradeSetting setting, ComposeFile file, Optional<Setting> 
      *
      * @throws IllegalArgumentException with a one-line message that names the file, line, setting and allowed values
      */
-    static Optional<OtherVersion> of(ComposeFile own, SourceFiles sources, Map<String, String> environment) {
+    public static Optional<OtherVersion> of(ComposeFile own, SourceFiles sources, Map<String, String> environment) {
         return UpgradeSetting.in(own.top())
                 .map(setting -> setting.source().hasEntries()
                         ? whole(setting, own, sources)
@@ -84,7 +84,7 @@ record OtherVersion(UpgradeSetting setting, ComposeFile file, Optional<Setting> 
     }
 
     /** Its name in messages if its images do not tell it from the Compose file's version. */
-    String name() {
+    public String name() {
         return overrides.isEmpty()
                 ? UpgradeSetting.KEY + "." + setting.source().name()
                 : overrides.stream()

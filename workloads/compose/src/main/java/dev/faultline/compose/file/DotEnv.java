@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.service.PrivateVariables;
 import dev.faultline.compose.yaml.EnvFile;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The variables that a project gets from env files: from {@code .env}, or the files that {@code COMPOSE_ENV_FILES} names
  * instead, and from its private one.
  */
-final class DotEnv {
+public final class DotEnv {
     private DotEnv() {}
 
     /** Reads the variables of a directory's env files. The environment overrides them. */
@@ -58,7 +58,7 @@ final class DotEnv {
      * @param written the file before its variables were filled in
      * @throws IllegalArgumentException with one line that names each variable without a value
      */
-    static void requirePrivateVariables(ComposeFile file, Optional<Setting> written) {
+    public static void requirePrivateVariables(ComposeFile file, Optional<Setting> written) {
         Set<String> missing = new LinkedHashSet<>();
         SecretCandidate.map(file.top(), written, value -> {
             String text = value.setting().text();

@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.yaml.LocatedException;
 import dev.faultline.compose.yaml.Project;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Loads the YAML files of one system, and fills in the variables that apply to each file. */
-final class YamlLoader {
+public final class YamlLoader {
     /** A few files that each include the next one twice would be read millions of times. */
     private static final int READS_MAX = 2_000;
 
@@ -22,7 +22,7 @@ final class YamlLoader {
     private final Map<String, Path> files = new HashMap<>();
     private int reads;
 
-    YamlLoader(Function<Project, UnaryOperator<String>> filling) {
+    public YamlLoader(Function<Project, UnaryOperator<String>> filling) {
         this.filling = filling;
     }
 
@@ -31,7 +31,7 @@ final class YamlLoader {
      *
      * @param name the file's name in error messages
      */
-    List<Setting> read(Path path, String name, Project project) {
+    public List<Setting> read(Path path, String name, Project project) {
         if (++reads > READS_MAX) {
             throw new IllegalArgumentException(name + ": include and extends read more than " + READS_MAX + " files");
         }
@@ -45,7 +45,7 @@ final class YamlLoader {
     }
 
     /** The source line that an error refers to; empty if it is in no file that this loader has read. */
-    String line(LocatedException error) {
+    public String line(LocatedException error) {
         Path file = files.get(error.file());
         return file == null
                 ? ""

@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.yaml.EnvFile;
 import dev.faultline.compose.yaml.Setting;

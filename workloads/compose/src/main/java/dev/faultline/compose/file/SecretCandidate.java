@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.Variables;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param written the text before its variables were filled in
  * @param before for an item of a list, the texts before it
  */
-record SecretCandidate(List<String> path, Setting setting, String written, String before) {
+public record SecretCandidate(List<String> path, Setting setting, String written, String before) {
     private static final int BEFORE_MAX = 400;
     private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\{?([A-Za-z_]\\w*)");
     private static final List<String> LISTS_OF_PAIRS = List.of("environment", "args", "labels");
@@ -30,7 +30,8 @@ record SecretCandidate(List<String> path, Setting setting, String written, Strin
      *
      * @param written the same file with its variables not filled in
      */
-    static @Nullable Object map(Setting top, Optional<Setting> written, Function<SecretCandidate, String> replacement) {
+    public static @Nullable Object map(
+            Setting top, Optional<Setting> written, Function<SecretCandidate, String> replacement) {
         return map(List.of(), "", top, written, replacement);
     }
 
@@ -82,7 +83,7 @@ record SecretCandidate(List<String> path, Setting setting, String written, Strin
     }
 
     /** The names of the variables that it refers to. */
-    List<String> variables() {
+    public List<String> variables() {
         return REFERENCE
                 .matcher(written)
                 .results()

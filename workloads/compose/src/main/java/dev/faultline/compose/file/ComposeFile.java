@@ -1,4 +1,4 @@
-package dev.faultline.compose;
+package dev.faultline.compose.file;
 
 import dev.faultline.compose.service.ConfigsAndSecrets;
 import dev.faultline.compose.service.DependsOnCondition;
@@ -44,9 +44,9 @@ import java.util.stream.Stream;
  * @param missing variables without a value, for which nothing was filled in
  * @param referenced the variables that have been looked up in its project so far
  */
-record ComposeFile(
+public record ComposeFile(
         Project project, Setting top, Map<String, Service> services, Set<String> missing, Set<String> referenced) {
-    static final String SECTION = "x-faultline";
+    public static final String SECTION = "x-faultline";
     private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
     private static final String HERE = "PWD";
     private static final int CHAIN_MAX = 100;
@@ -60,7 +60,7 @@ record ComposeFile(
      * @param environment the variables of this process, which override those of the {@code .env} file
      * @throws IllegalArgumentException with a one-line message that names the file, line, setting and allowed values
      */
-    static ComposeFile read(SourceFiles sources, Map<String, String> environment) {
+    public static ComposeFile read(SourceFiles sources, Map<String, String> environment) {
         return read(sources, environment, Optional.empty());
     }
 
@@ -68,7 +68,7 @@ record ComposeFile(
      * @param toDo if present, receives missing paths, unset variables and unsupported settings, which would otherwise
      *     cause an exception
      */
-    static ComposeFile read(SourceFiles sources, Map<String, String> environment, Optional<ToDoList> toDo) {
+    public static ComposeFile read(SourceFiles sources, Map<String, String> environment, Optional<ToDoList> toDo) {
         Path folder = sources.folder();
         Set<String> referenced = ConcurrentHashMap.newKeySet();
         Map<String, String> known = known(sources, environment, referenced);
@@ -141,7 +141,7 @@ record ComposeFile(
     }
 
     /** Merges the files without checking their services or requiring their variables, which each test may set for itself. */
-    static Setting unchecked(SourceFiles sources, Map<String, String> environment) {
+    public static Setting unchecked(SourceFiles sources, Map<String, String> environment) {
         Map<String, String> known = known(sources, environment, new HashSet<>());
         return sources.read(
                 new Project("", sources.folder(), known),
@@ -207,13 +207,13 @@ record ComposeFile(
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", "").replaceFirst("^[_-]+", "");
     }
 
-    static Map<String, Service> services(Setting top, Project project) {
+    public static Map<String, Service> services(Setting top, Project project) {
         List<Setting> taking = enabled(top, project);
         return services(top, taking, new Volumes(top, taking), new StackImages());
     }
 
     /** The services that the profiles enable. */
-    static List<Setting> enabled(Setting top, Project project) {
+    public static List<Setting> enabled(Setting top, Project project) {
         Set<String> profiles = Stream.of(
                         project.variables().getOrDefault("COMPOSE_PROFILES", "").split(","))
                 .map(String::strip)
@@ -275,7 +275,7 @@ record ComposeFile(
     }
 
     /** Another version of this file. It shares the images that both get in the same way, and collects the same services' assertions. */
-    ComposeFile version(Setting document, Volumes volumes) {
+    public ComposeFile version(Setting document, Volumes volumes) {
         StackImages images = services.values().iterator().next().image().stack().ofAnotherVersion();
         Map<String, Service> its = services(document, enabled(document, project), volumes, images);
         return new ComposeFile(project, document, its, missing, referenced)
@@ -286,7 +286,7 @@ record ComposeFile(
     }
 
     /** Builds and pulls images as the file says, and returns their names. */
-    List<String> makeImages() {
+    public List<String> makeImages() {
         List<ServiceImage> made = services.values().stream()
                 .filter(service -> service.replicas() > 0)
                 .map(Service::image)
@@ -297,11 +297,11 @@ record ComposeFile(
         return made.stream().map(ServiceImage::name).distinct().toList();
     }
 
-    ComposeFile withoutUpgrade() {
+    public ComposeFile withoutUpgrade() {
         return new ComposeFile(project, UpgradeSetting.removeFrom(top), services, missing, referenced);
     }
 
-    ComposeFile withAssertionsIn(List<String> names) {
+    public ComposeFile withAssertionsIn(List<String> names) {
         Map<String, Service> changed = new LinkedHashMap<>(services);
         changed.replaceAll((name, service) -> names.contains(name) ? service.withAssertions() : service);
         return new ComposeFile(project, top, changed, missing, referenced);
