@@ -37,15 +37,20 @@ class HuntScopeTest {
     Path folder;
 
     private HuntScope scope(String services, String... faults) throws IOException {
+        return scopeWith("", services, faults);
+    }
+
+    private HuntScope scopeWith(String setting, String services, String... faults) throws IOException {
         Path file = Files.writeString(folder.resolve("compose.yaml"), """
                 services: {%s}
                 x-faultline:
                   port: 8000
                   data: /data
+                  %s
                   client:
                     set: {add: "PUT /s/{value}", read: GET /s}
                     register: {write: "PUT /k/{key}/{value}", delete: "DELETE /k/{key}", read: {request: "GET /k/{key}", absent: 404}}
-                """.formatted(services));
+                """.formatted(services, setting));
         List<Workload<?>> known = List.of(new Register(), new GrowOnlySet(), new Bank());
         return new ClaimedGuarantees(List.of(), Map.of(), List.of(faults), List.of(), null, Map.of(), false)
                 .scope(
@@ -56,6 +61,15 @@ class HuntScopeTest {
 
     private HuntScope.Reach reach(String... faults) throws IOException {
         return scope("a: {image: db}", faults).reach();
+    }
+
+    @Test
+    void members_are_rebuilt_only_if_the_file_says_how() throws IOException {
+        String members = "a: {image: db, deploy: {replicas: 3}}";
+
+        assertThat(scope(members).faults()).noneMatch(fault -> fault.word().startsWith("membership"));
+        assertThat(scopeWith("rebuild: {}", members).faults())
+                .anyMatch(fault -> fault.word().equals("membership:rebuild"));
     }
 
     @Test

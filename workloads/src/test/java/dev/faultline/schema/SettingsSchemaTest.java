@@ -39,6 +39,7 @@ class SettingsSchemaTest {
             "@ " + CLIENT,
             CLIENT + ", groups: {db: {@}}",
             CLIENT + ", tls: {@}",
+            CLIENT + ", rebuild: {@}",
             CLIENT + ", tests: {one: {@ faults: [kill], rapid: true, env: {A: 1}}}",
             "load: {users: {@ run: {@ local: ls}}}, checks: {rule: {@ in: db, run: ls}}",
             CLIENT + ", certificates: {@ cert-file: /c, reload: {@ signal: HUP}}",

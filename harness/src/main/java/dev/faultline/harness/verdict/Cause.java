@@ -59,7 +59,7 @@ public enum Cause {
                     + " command that changes the membership, and environment has the new member's variables."),
     REBUILD_COMMAND_FAILED(
             SETUP,
-            "Correct rebuild.run in x-faultline, which must be safe to repeat. If it needs longer, raise rebuild.timeout."),
+            "Correct that command of rebuild in x-faultline, which must be safe to repeat. If it needs longer, raise rebuild.timeout."),
     CAPPED_LIST(SETUP, CappedList.REMEDY),
     UNREADABLE_HISTORY(
             SETUP, "The checker does not understand an operation or its result. Correct what the client returns."),

@@ -137,7 +137,7 @@ final class TroubleshootingPage {
                 "A control failed, a failure did not recur, a call did not come, or the search of a deployment ended early.";
             case REBUILD_UNDECLARED ->
                 "A [rebuilt member](../faults/catalog.md#membership) exited, or did not catch up.";
-            case REBUILD_COMMAND_FAILED -> "The command that changes the membership kept failing.";
+            case REBUILD_COMMAND_FAILED -> "A command that changes the membership kept failing.";
             case NOT_REJOINED ->
                 "A [rebuilt member](../faults/catalog.md#membership) exited or did not catch up, after the declared steps.";
             case CHECK_UNANSWERED -> "A check gave no answer after the recovery.";

@@ -7,7 +7,6 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.docker.EngineContainer;
 import dev.faultline.harness.cluster.docker.Guest;
 import dev.faultline.harness.cluster.docker.Guests;
-import dev.faultline.harness.system.Action.Step;
 import dev.faultline.harness.system.RebuildSteps;
 import dev.faultline.harness.system.RebuildsMembers;
 import java.nio.file.Path;
@@ -17,13 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** Reads the setting {@code rebuild} of each group, and wipes the members of a Compose file. */
 final class DeclaredRebuilds implements RebuildsMembers {
     static final String KEY = "rebuild";
 
-    private static final List<String> KEYS = List.of("run", "environment", "caught-up", "timeout");
+    private static final List<String> KEYS = List.of("run", "environment", "after-start", "caught-up", "timeout");
 
     private final Map<String, RebuildSteps> byService = new HashMap<>();
     private final ServicePlacement places;
@@ -45,10 +43,9 @@ final class DeclaredRebuilds implements RebuildsMembers {
 
     private static RebuildSteps steps(Setting rebuild, Path directory) {
         rebuild.allow(KEYS);
-        Optional<Function<UnaryOperator<String>, Step>> command =
-                rebuild.get("run", run -> DeclaredActions.stepWithPlaceholders(run, directory));
         return new RebuildSteps(
-                command,
+                rebuild.get("run", run -> DeclaredActions.stepWithPlaceholders(run, directory)),
+                rebuild.get("after-start", run -> DeclaredActions.stepWithPlaceholders(run, directory)),
                 Environment.variables(rebuild),
                 rebuild.get("caught-up", check -> DeclaredActions.step(check, directory)),
                 rebuild.get("timeout", DeclaredRebuilds::timeout).orElse(RebuildSteps.NONE.timeout()));

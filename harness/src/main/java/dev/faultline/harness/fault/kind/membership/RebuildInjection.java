@@ -2,6 +2,7 @@ package dev.faultline.harness.fault.kind.membership;
 
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.ProviderException;
 import dev.faultline.harness.fault.Evidence;
 import dev.faultline.harness.fault.Field;
 import dev.faultline.harness.fault.Injection;
@@ -23,8 +24,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,33 +108,46 @@ final class RebuildInjection implements Injection {
     @Override
     public void heal() {
         if (outcome == null) {
-            outcome = changeMembership() ? join() : RebuildOutcome.COMMAND_FAILED;
+            outcome = join();
             joined.accept(outcome);
         }
     }
 
-    /** Some clusters take the command only on their leader, and refuse it during an election, so the members take turns. */
-    private boolean changeMembership() {
-        if (steps.command().isEmpty()) {
-            return true;
-        }
-        Action.Step command = steps.command().get().apply(this::withMember);
+    /**
+     * Some clusters take a command only on their leader, and refuse it during an election, so the members take turns.
+     *
+     * @param needed the attempts end when this is false
+     * @return false if it has kept failing
+     */
+    private boolean runOnPeers(
+            String name, Function<UnaryOperator<String>, Action.Step> declared, BooleanSupplier needed) {
+        Action.Step command = declared.apply(this::withMember);
         List<String> leaders =
                 field.leaders(field.system().topology(field.cluster().names()));
         List<Node> order = peers.stream()
                 .sorted(Comparator.comparing(peer -> !leaders.contains(peer.name())))
                 .toList();
         AtomicInteger attempts = new AtomicInteger();
-        Optional<String> failure =
-                repeat(steps.timeout(), () -> failureOf(command, order.get(attempts.getAndIncrement() % order.size())));
-        story.add(failure.map(text -> "the command that changes the membership " + text)
-                .orElse("the command that changes the membership succeeded"));
+        Optional<String> failure = repeat(
+                steps.timeout(),
+                () -> failureOf(command, order.get(attempts.getAndIncrement() % order.size()))
+                        .filter(any -> needed.getAsBoolean()));
+        failure.ifPresent(text -> story.add("rebuild." + name + " " + text));
         return failure.isEmpty();
     }
 
     private RebuildOutcome join() {
+        if (!steps.command().map(step -> runOnPeers("run", step, () -> true)).orElse(true)) {
+            return RebuildOutcome.COMMAND_FAILED;
+        }
         try {
-            revival.startWhereNoneRuns(List.of(node));
+            field.system().start(node, field.cluster(), field.options(), false);
+            if (!steps.afterStart()
+                    .map(step -> runOnPeers("after-start", step, this::runs))
+                    .orElse(true)) {
+                return RebuildOutcome.COMMAND_FAILED;
+            }
+            revival.awaitAnswers(List.of(node.name()));
             List<Supplier<Optional<String>>> checks = catchUpChecks();
             Await.until(field.clock(), MUST_RUN_FOR, POLL, () -> hurried || !runs());
             Optional<String> lack = repeat(
@@ -145,7 +162,7 @@ final class RebuildInjection implements Injection {
                 return checks.isEmpty() ? RebuildOutcome.READY : RebuildOutcome.CAUGHT_UP;
             }
             story.add(node + " had not caught up after " + Excerpts.seconds(steps.timeout()) + ": " + lack.get());
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException | ProviderException e) {
             story.add(String.valueOf(e.getMessage()));
         }
         return system.rebuildSteps(node.name()).isPresent() ? RebuildOutcome.NOT_JOINED : RebuildOutcome.UNDECLARED;
@@ -154,7 +171,7 @@ final class RebuildInjection implements Injection {
     private List<Supplier<Optional<String>>> catchUpChecks() {
         List<Supplier<Optional<String>>> checks = new ArrayList<>();
         steps.caughtUp()
-                .ifPresent(step -> checks.add(() -> failureOf(step, node).map(text -> "caught-up " + text)));
+                .ifPresent(step -> checks.add(() -> failureOf(step, node).map(text -> "rebuild.caught-up " + text)));
         reads.checkOf(node).ifPresent(checks::add);
         return checks;
     }

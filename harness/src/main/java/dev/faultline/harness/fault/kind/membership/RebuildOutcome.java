@@ -9,7 +9,7 @@ public enum RebuildOutcome {
     CAUGHT_UP,
     /** It is ready, and nothing could tell whether it has its data. */
     READY,
-    /** The command that changes the membership has failed. */
+    /** A command that changes the membership has failed. */
     COMMAND_FAILED,
     /** It has exited, or has not caught up, and the system does not declare how an empty member joins. */
     UNDECLARED,
