@@ -42,10 +42,9 @@ record MigrationCoverage(Migration migration, List<Trial> trials, int fields, Li
     @Override
     public List<Doubt> doubts() {
         if (migration.calls().isEmpty()) {
-            return List.of(
-                    new Doubt(
-                            Cause.NO_MIGRATION,
-                            "the upgrade made no durable call before the new version was ready, so there was no migration to interrupt"));
+            return List.of(new Doubt(
+                    Cause.NO_MIGRATION,
+                    "the upgrade made no durable call to another service, so no migration was interrupted"));
         }
         List<String> open = traps(trial -> !HARMLESS.contains(trial.outcome()));
         if (!open.isEmpty()) {
@@ -86,7 +85,7 @@ record MigrationCoverage(Migration migration, List<Trial> trials, int fields, Li
         if (fields == 0) {
             gaps.add(new NotChecked("the data after the upgrade (no field of a reply was compared)"));
         }
-        gaps.add(new NotChecked("large tables and their locks"));
+        gaps.add(new NotChecked("kills during a statement, and large tables and their locks"));
         return gaps;
     }
 

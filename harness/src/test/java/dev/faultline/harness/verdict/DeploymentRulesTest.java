@@ -101,7 +101,7 @@ class DeploymentRulesTest {
                         "a kill after 1 of 3 durable calls",
                         "two replicas at 1 of 3 durable calls",
                         "1 trial whose call did not come (race before app/db COMMIT 3 during upgrade)",
-                        "large tables and their locks");
+                        "kills during a statement, and large tables and their locks");
     }
 
     @Test

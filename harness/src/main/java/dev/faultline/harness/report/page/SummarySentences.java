@@ -57,7 +57,7 @@ final class SummarySentences {
             Map.entry("not-recovered", "the system did not recover in time"),
             Map.entry("fault-not-proved", "Faultline could not prove that every fault took effect"),
             Map.entry("objective-undecided", "an objective could not be measured"),
-            Map.entry("no-migration", "the upgrade has no migration to interrupt"),
+            Map.entry("no-migration", "no migration was seen that could be interrupted"),
             Map.entry("deployment-undecided", "a part of the deployment stayed undecided"),
             Map.entry("incident", "the run did not go as planned"));
 

@@ -41,6 +41,10 @@ final class ClaimOutcomes {
         return new ClaimResult(claim, State.UNDECIDED, "").equals(results.get(claim));
     }
 
+    boolean hasNoFailure() {
+        return failures.isEmpty();
+    }
+
     void hold(Claim claim, String detail) {
         if (isOpen(claim)) {
             set(claim, State.HELD, detail);

@@ -3,6 +3,7 @@ package dev.faultline.harness.search.deploy;
 import dev.faultline.checkers.journey.FullPages;
 import dev.faultline.checkers.journey.JourneyOutline;
 import dev.faultline.checkers.journey.JourneyReply;
+import dev.faultline.checkers.journey.JourneyRequest;
 import dev.faultline.checkers.journey.JourneyRequest.Role;
 import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.operation.Completion;
@@ -36,6 +37,7 @@ final class JourneyReplays implements JourneyClient.Transport {
     static final Duration BETWEEN_SAMPLES = Duration.ofMillis(1100);
 
     private static final Duration SLOW_STEP = Duration.ofMillis(100);
+    private static final int SERVER_ERROR = 500;
     private static final int HEALTHY_SAMPLES = 3;
 
     private final OnDemandOperations operations;
@@ -43,6 +45,7 @@ final class JourneyReplays implements JourneyClient.Transport {
     private final SearchProgress progress;
     private final ServingContainers containers;
     private final JourneyClient client;
+    private final Set<String> serverErrors = new LinkedHashSet<>();
 
     /**
      * What was sent of a replay.
@@ -201,9 +204,22 @@ final class JourneyReplays implements JourneyClient.Transport {
 
     @Override
     public void perform(Operation operation) {
-        if (!client.record(operation, ask(operation)).isAnswered()) {
-            containers.requireRunning();
+        JourneyReply reply = client.record(operation, ask(operation));
+        if (reply.isAnswered()) {
+            return;
         }
+        JourneyRequest request = JourneyRequest.of(operation.value());
+        if (reply.status() == SERVER_ERROR
+                && request.expected().isKnown()
+                && request.expected().status() != SERVER_ERROR) {
+            serverErrors.add(outline().at(request.position()).title());
+        }
+        containers.requireRunning();
+    }
+
+    /** The steps that have got a server error unlike their healthy replies. A repetition may have cured it. */
+    Set<String> serverErrors() {
+        return serverErrors;
     }
 
     @Override

@@ -19,6 +19,14 @@ record KeptDataJudge(DeploymentParts parts, JourneyReplays replays, ReplayJudge 
     /** @param age how long the oldest of them was interrupted */
     void judge(Claim claim, String symptom, List<Sample> samples, Duration age, StackVersion present) {
         List<Alarm> alarms = judge.alarms(samples);
+        Optional<Alarm> failedWrite = ReplayJudge.firstRecurring(alarms)
+                .filter(alarm -> !alarm.reply().reply().isAnswered()
+                        && !replays.outline().at(alarm.position()).isRead());
+        if (failedWrite.isPresent()) {
+            // The reads after it cannot turn right.
+            claims.fail(claim, symptom, failedWrite.get(), parts.containers().logWithError(present));
+            return;
+        }
         List<Cut> controls = alarms.stream()
                 .filter(alarm ->
                         alarm.reply().reply().isAnswered() && alarm.sample().cut() > 0)

@@ -74,10 +74,11 @@ record MigrationPlan(List<MigrationTrial> all, List<MigrationTrial> selected) {
                         .toList());
     }
 
+    /** The first and the last are among them, because they take and release locks. */
     private static List<MigrationTrial> evenly(List<MigrationTrial> trials, int most) {
         int count = Math.min(most, trials.size());
         return IntStream.range(0, count)
-                .mapToObj(part -> trials.get((2 * part + 1) * trials.size() / (2 * count)))
+                .mapToObj(part -> trials.get(part * (trials.size() - 1) / Math.max(1, count - 1)))
                 .toList();
     }
 

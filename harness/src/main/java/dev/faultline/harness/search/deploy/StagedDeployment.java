@@ -111,6 +111,12 @@ final class StagedDeployment extends DeploymentSearch {
             return;
         }
         if (judge.isPresent()) {
+            if (claims.hasNoFailure()) {
+                filled().replays.serverErrors().stream()
+                        .limit(1)
+                        .forEach(step -> claims.warn(
+                                step + " got 500 during the deployment, and succeeded when it was repeated"));
+            }
             if (claims.isOpen(Claim.ROLLBACK)) {
                 rollBack(judge.get());
             }
@@ -165,12 +171,25 @@ final class StagedDeployment extends DeploymentSearch {
         fieldsCompared = judge.fieldsCompared();
         new KeptDataJudge(parts, replays, judge, claims)
                 .judge(Claim.KEEPS_DATA, WRONG_DATA, kept, age, StackVersion.NEW);
-        claims.hold(
-                Claim.KEEPS_DATA, "the new version finished " + kept.size() + " replays that the old one had begun");
         if (claims.isOpen(Claim.SIDE_BY_SIDE)) {
             judgeMixed(mixed, judge);
         }
+        if (claims.isOpen(Claim.KEEPS_DATA) && !startsAgain()) {
+            return Optional.empty();
+        }
+        claims.hold(
+                Claim.KEEPS_DATA, "the new version finished " + kept.size() + " replays that the old one had begun");
         return Optional.of(judge);
+    }
+
+    /** A migration may leave something behind that only the next start rejects. */
+    private boolean startsAgain() {
+        parts.progress().begin("restarting the new version");
+        stack.stop(stack.firstOfEachChange());
+        Optional<StartOutcome> failure = stack.startAll(stack.undisturbed);
+        String situation = parts.title(StackVersion.NEW) + " did not start a second time";
+        failure.ifPresent(outcome -> claims.fail(Claim.KEEPS_DATA, DOES_NOT_START, situation, outcome));
+        return failure.isEmpty();
     }
 
     private List<Sample> finish(List<Cut> cuts, String words) {

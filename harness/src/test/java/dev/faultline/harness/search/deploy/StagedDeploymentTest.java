@@ -126,6 +126,33 @@ class StagedDeploymentTest {
     }
 
     @Test
+    void aNewVersionThatStartsOnlyOnceFails() throws Exception {
+        notes.startUp = replica -> {
+            if (!notes.database.marks.add("started " + replica.name())) {
+                throw new IllegalStateException("the checksum has changed");
+            }
+        };
+
+        assertThat(deploy().failures())
+                .singleElement()
+                .extracting(Failure::sentence)
+                .asString()
+                .contains("did not start a second time", "checksum");
+    }
+
+    @Test
+    void aServerErrorThatARepetitionCuresIsAWarning() throws Exception {
+        notes.shown = (replica, price) -> {
+            if (replica.isNew() && notes.database.marks.add("planned")) {
+                throw new IllegalStateException("the cached plan is stale");
+            }
+            return Map.of("$.euros", "3");
+        };
+
+        assertThat(deploy().warnings()).singleElement().asString().contains("step show (GET /notes) got 500");
+    }
+
+    @Test
     void anOldVersionThatDoesNotStartAgainFailsTheRollback() throws Exception {
         notes.rollback = true;
         notes.startUp = replica -> {
