@@ -128,7 +128,7 @@ class ScheduleFileTest {
                 new RemoveMember(nodes("n3")),
                 new AddMember(),
                 new ReplaceMember(nodes("n1")),
-                new Upgrade(nodes("n1", "n2", "n3")),
+                new Upgrade(nodes("n1", "n2", "n3"), false),
                 new KillInCut(
                         "others",
                         nodes("n1", "n3"),

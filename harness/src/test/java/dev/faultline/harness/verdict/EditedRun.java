@@ -20,6 +20,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.cluster.Topology.Group;
 import dev.faultline.harness.fault.StagedCluster;
+import dev.faultline.harness.fault.record.UpgradeCourse;
 import dev.faultline.harness.generator.Generator;
 import dev.faultline.harness.generator.Generators;
 import dev.faultline.harness.inject.KnownFaults;
@@ -27,8 +28,10 @@ import dev.faultline.harness.operation.Completion;
 import dev.faultline.harness.operation.Invocation;
 import dev.faultline.harness.option.Options;
 import dev.faultline.harness.run.Recorded;
+import dev.faultline.harness.store.FaultsRecord.Proof;
 import dev.faultline.harness.store.FaultsRecord.Window;
 import dev.faultline.harness.store.Json;
+import dev.faultline.harness.store.RecordFixtures;
 import dev.faultline.harness.store.RunFolder;
 import dev.faultline.harness.store.VerdictRecord;
 import dev.faultline.harness.store.load.LoadWaitsRecord;
@@ -170,6 +173,35 @@ final class EditedRun {
     EditedRun faults(KnownFaults known) {
         faults = known.windows();
         return this;
+    }
+
+    /** Replaces the fault with the upgrade of a single replica, which serves on the new version from 4 s on. */
+    EditedRun upgrade(UpgradeCourse.Failure... failures) {
+        UpgradeCourse.Period upgraded = new UpgradeCourse.Period(
+                UpgradeCourse.Stage.NEW_VERSION, nanos(1000), nanos(3000), List.of(), List.of("n1"), "");
+        UpgradeCourse course =
+                new UpgradeCourse("app:1", "app:2", false, true, false, List.of(upgraded), List.of(failures));
+        Proof proof = new Proof(
+                true, nanos(3000), nanos(6000), "", "", Map.of(UpgradeCourse.MEASUREMENT, course.asMeasurement()));
+        List<String> none = List.of();
+        faults = List.of(RecordFixtures.window(
+                "F1",
+                "upgrade",
+                "rolling",
+                "upgrade n1",
+                List.of("n1"),
+                List.of(),
+                List.of(),
+                none,
+                none,
+                nanos(3000),
+                nanos(4000),
+                nanos(6000),
+                nanos(6000),
+                1,
+                proof,
+                null));
+        return test("faults", List.of("upgrade"));
     }
 
     EditedRun fault(String kind, long from, long to) {

@@ -9,6 +9,7 @@ import dev.faultline.harness.client.UnreadableData;
 import dev.faultline.harness.drill.backup.BackupRecord;
 import dev.faultline.harness.drill.record.AlertPoll;
 import dev.faultline.harness.fault.record.FailedStarts;
+import dev.faultline.harness.fault.record.UpgradeCourse;
 import dev.faultline.harness.inject.KnownFaults;
 import dev.faultline.harness.metrics.record.AlertFigures;
 import dev.faultline.harness.metrics.record.PrometheusRecord;
@@ -117,6 +118,15 @@ class SingleFlawTest {
                         run -> run.history.unknown(1, 500, 510, "read", null, UnreadableData.SAID + "0xff")),
                 row("a panic", "invalid fatal-log", run -> run.log("panic: bad page")),
                 row("empty logs", "unknown no-log", run -> run.log("")),
+                row("a sound upgrade", VALID, EditedRun::upgrade),
+                row(
+                        "an upgrade whose job fails",
+                        "invalid upgrade-failed",
+                        run -> run.upgrade(new UpgradeCourse.Failure(UpgradeCourse.Stage.JOB, "it exited with 1"))),
+                row(
+                        "an upgrade before any data",
+                        "unknown upgrade-undecided",
+                        run -> run.upgrade().down(0, 3000)),
                 row("a failed start", "invalid cannot-start", run -> run.file(failed::write)),
                 row(
                         "an unreadable reply",

@@ -88,7 +88,6 @@ final class ImageUpgradeInjection implements Injection {
                     throw new IllegalStateException(start.outcome().sentence());
                 });
         if (nodes.size() == field.cluster().nodes().size()
-                && field.others().active().isEmpty()
                 && !Await.until(
                         field.clock(), field.timeout(SETTLE_TIMEOUT), POLL, () -> system.hasSettled(field.cluster()))) {
             throw new IllegalStateException("the cluster does not converge on the version that its nodes run");
@@ -117,7 +116,8 @@ final class ImageUpgradeInjection implements Injection {
         if (last || !failure.isEmpty()) {
             stays = before.values().stream()
                     .findFirst()
-                    .map(this::prepareReturn)
+                    .map(version ->
+                            system.prepareReturn(field.cluster(), version).orElse(""))
                     .orElse("no node had reported its version");
             if (stays.isEmpty()) {
                 switchTo(StackVersion.OLD);
@@ -125,13 +125,6 @@ final class ImageUpgradeInjection implements Injection {
         }
         new Revival(field).startWhereNoneRuns(nodes);
         after = versions();
-    }
-
-    /** Why the nodes cannot be downgraded; empty if they can. A node that is cut off would miss the preparation. */
-    private String prepareReturn(String version) {
-        return field.others().active().isEmpty()
-                ? system.prepareReturn(field.cluster(), version).orElse("")
-                : "other faults are active";
     }
 
     @Override

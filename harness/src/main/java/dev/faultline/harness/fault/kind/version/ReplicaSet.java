@@ -4,6 +4,7 @@ import dev.faultline.harness.cluster.Node;
 import dev.faultline.harness.system.version.DeployedContainer;
 import dev.faultline.harness.system.version.StackVersion;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * The containers that do the same work and change their version in one step of an upgrade: the changed members of a
@@ -28,6 +29,15 @@ record ReplicaSet(List<DeployedContainer> containers, boolean isJob, boolean rol
 
     List<String> nodes() {
         return nodesOf(containers);
+    }
+
+    /** Whether it has exited although it should run. A service that is no node may end with 0 once its work is done. */
+    static boolean isDown(DeployedContainer service) {
+        return service.exists() && service.exitCode().isPresent() && !hasFinished(service);
+    }
+
+    static boolean hasFinished(DeployedContainer container) {
+        return container.node().isEmpty() && container.exitCode().equals(OptionalInt.of(0));
     }
 
     static List<String> nodesOf(List<DeployedContainer> containers) {

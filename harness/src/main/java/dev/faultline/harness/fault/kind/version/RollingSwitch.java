@@ -113,7 +113,7 @@ final class RollingSwitch {
             // Replicas that start together may get in each other's way, as in a migration.
             int startsMax = !isJob && (existing.size() > 1 || hasRestartPolicy(container)) ? STARTS_MAX : 1;
             StartOutcome outcome = await(container, timeout, startsMax);
-            if (!outcome.isReady() && !excused) {
+            if (!outcome.isReady() && !excused && !ReplicaSet.hasFinished(container)) {
                 return Optional.of(new FailedStart(isJob, outcome));
             }
         }
@@ -122,7 +122,7 @@ final class RollingSwitch {
 
     private StartOutcome await(DeployedContainer container, Duration timeout, int startsMax) {
         StartOutcome outcome = StartOutcome.await(container, field.clock(), timeout);
-        for (int starts = 1; starts < startsMax && outcome.exitCode().isPresent(); starts++) {
+        for (int starts = 1; starts < startsMax && ReplicaSet.isDown(container); starts++) {
             container.start();
             outcome = StartOutcome.await(container, field.clock(), timeout);
         }
@@ -157,7 +157,6 @@ final class RollingSwitch {
         return sets.stream()
                 .filter(set -> !set.isJob())
                 .flatMap(set -> set.containers().stream())
-                .anyMatch(
-                        container -> container.exists() && container.exitCode().isPresent());
+                .anyMatch(ReplicaSet::isDown);
     }
 }

@@ -127,7 +127,7 @@ final class StackUpgradeInjection implements Injection {
         letLoadRun(set.on(NEW).size() == 1 ? LOAD_TIME : BRIEF_LOAD_TIME);
         addPeriod(Stage.SIDE_BY_SIDE, began, set.containers(), old);
         for (DeployedContainer replica : old) {
-            boolean exited = replica.exitCode().isPresent();
+            boolean exited = ReplicaSet.isDown(replica);
             if ((exited || (unrecovered.isPresent() && !replica.isReady())) && knownDown.add(replica.name())) {
                 fail(Stage.SIDE_BY_SIDE, exited ? exitOf(replica) : unreadinessOf(replica));
             }
@@ -150,9 +150,7 @@ final class StackUpgradeInjection implements Injection {
     }
 
     private static List<DeployedContainer> exited(List<DeployedContainer> containers) {
-        return containers.stream()
-                .filter(container -> container.exists() && container.exitCode().isPresent())
-                .toList();
+        return containers.stream().filter(ReplicaSet::isDown).toList();
     }
 
     private void letLoadRun(Duration time) {
@@ -207,8 +205,10 @@ final class StackUpgradeInjection implements Injection {
                 && !hurried
                 && !change.sets().isEmpty()) {
             rollBack();
-        } else if (!hurried) {
-            // This starts and awaits the services that other faults have kept from starting.
+        } else if (!hurried
+                && (!field.others().met().isEmpty()
+                        || !exited(change.services()).isEmpty())) {
+            // This starts and awaits the services that have exited, or that other faults have kept from starting.
             switchQuietly(NEW)
                     .ifPresent(start -> fail(Stage.START, start.outcome().sentence()));
         }

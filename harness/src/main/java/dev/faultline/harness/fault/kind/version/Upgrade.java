@@ -15,17 +15,18 @@ import java.util.TreeSet;
 /**
  * A rolling upgrade: to the new version of a stack that has two, or else to the next image that the options list.
  *
+ * @param ofStack whether the system is a stack with two versions. Only such an upgrade overlaps other faults
  * @param stopped the nodes that are down together, or have no replica to stand in for them
  */
-public record Upgrade(SortedSet<String> targets, Set<String> stopped) implements Fault {
+public record Upgrade(SortedSet<String> targets, boolean ofStack, Set<String> stopped) implements Fault {
     public Upgrade {
         targets = Fault.frozen(targets);
         stopped = Set.copyOf(stopped);
     }
 
     /** An upgrade as it is planned, before the services that differ are known. */
-    public Upgrade(SortedSet<String> targets) {
-        this(targets, Set.of());
+    public Upgrade(SortedSet<String> targets, boolean ofStack) {
+        this(targets, ofStack, Set.of());
     }
 
     /**
@@ -35,7 +36,7 @@ public record Upgrade(SortedSet<String> targets, Set<String> stopped) implements
      */
     public Optional<Fault> fittedTo(Field field, boolean amongFaults) {
         if (!(field.system() instanceof HasTwoVersions)) {
-            return Optional.of(new Upgrade(targets, amongFaults ? targets : Set.of()));
+            return Optional.of(this);
         }
         StackChange change = StackChange.of(field, targets);
         if (!change.sets().isEmpty()
@@ -44,7 +45,7 @@ public record Upgrade(SortedSet<String> targets, Set<String> stopped) implements
         }
         List<String> changed = ReplicaSet.nodesOf(change.containers());
         List<String> down = ReplicaSet.nodesOf(change.containers(set -> amongFaults || !set.rolls()));
-        return Optional.of(new Upgrade(changed.isEmpty() ? targets : new TreeSet<>(changed), Set.copyOf(down)));
+        return Optional.of(new Upgrade(changed.isEmpty() ? targets : new TreeSet<>(changed), true, Set.copyOf(down)));
     }
 
     @Override
@@ -69,7 +70,7 @@ public record Upgrade(SortedSet<String> targets, Set<String> stopped) implements
 
     @Override
     public Set<Claim> claims() {
-        return Claim.process(targets);
+        return ofStack ? Claim.process(targets) : Fault.super.claims();
     }
 
     @Override

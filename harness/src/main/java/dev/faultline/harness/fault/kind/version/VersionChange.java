@@ -22,14 +22,14 @@ public final class VersionChange implements FaultKind {
     /** The name of this kind. */
     public static final String NAME = "upgrade";
 
-    private final boolean ofWholeStack;
+    private final boolean ofStack;
 
     public VersionChange() {
         this(false);
     }
 
-    private VersionChange(boolean ofWholeStack) {
-        this.ofWholeStack = ofWholeStack;
+    private VersionChange(boolean ofStack) {
+        this.ofStack = ofStack;
     }
 
     /** In a stack with two versions, an upgrade without a target of its own changes all groups. Other kinds stay as they are. */
@@ -39,7 +39,7 @@ public final class VersionChange implements FaultKind {
 
     @Override
     public boolean knowsGroups() {
-        return ofWholeStack;
+        return ofStack;
     }
 
     @Override
@@ -90,7 +90,7 @@ public final class VersionChange implements FaultKind {
     /** Upgrades all nodes regardless of the targets, because a mixed-version cluster is only a transitional state. */
     @Override
     public Fault draw(String shape, SortedSet<String> targets, List<String> nodes, Dice dice) {
-        return new Upgrade(new TreeSet<>(nodes));
+        return new Upgrade(new TreeSet<>(nodes), ofStack);
     }
 
     /** Upgrades only the first target's group, because an image applies to a single group, and a user may aim at one. */
@@ -106,6 +106,10 @@ public final class VersionChange implements FaultKind {
     @Override
     public List<Form> forms() {
         return List.of(new Form(
-                "Upgrade", NAME, List.of("rolling"), List.of("targets"), f -> new Upgrade(f.nodes("targets"))));
+                "Upgrade",
+                NAME,
+                List.of("rolling"),
+                List.of("targets"),
+                f -> new Upgrade(f.nodes("targets"), ofStack)));
     }
 }

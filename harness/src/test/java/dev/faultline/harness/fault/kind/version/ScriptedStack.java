@@ -54,6 +54,12 @@ final class ScriptedStack implements PaperSystem, HasTwoVersions, Deployment {
         return this;
     }
 
+    /** A service that ends like a job, but is not known to be one. */
+    ScriptedStack oneOff(String name) {
+        services.add(new Service(name, false, true, Set.of(), List.of(new Container(name, true))));
+        return this;
+    }
+
     /** A group of one service whose replicas are these nodes. */
     ScriptedStack group(String name, boolean changed, Set<String> dependsOn, String... nodes) {
         groups.add(new Topology.Group(name, List.of(nodes), 1, List.of(), false));

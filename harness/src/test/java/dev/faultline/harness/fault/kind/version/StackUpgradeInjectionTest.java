@@ -39,7 +39,7 @@ class StackUpgradeInjectionTest {
     private final ScriptedStack stack = new ScriptedStack();
 
     private static Upgrade upgrade(String... nodes) {
-        return new Upgrade(new TreeSet<>(List.of(nodes)));
+        return new Upgrade(new TreeSet<>(List.of(nodes)), true);
     }
 
     private void withJobAnd(String... replicas) {
@@ -168,6 +168,14 @@ class StackUpgradeInjectionTest {
 
         assertThat(evidence.proved()).isFalse();
         assertThat(evidence.summary()).startsWith("the stack is unchanged");
+    }
+
+    @Test
+    void a_service_that_is_no_node_may_end_with_0_although_nothing_waits_for_that() {
+        stack.oneOff("assets").group("api", true, Set.of(), "n1");
+
+        assertThat(course(upgraded()).failures()).isEmpty();
+        assertThat(stack.steps).containsExactly("start assets new", "stop n1", "start n1 new");
     }
 
     @Test
