@@ -128,6 +128,18 @@ class DocumentedExamplesTest {
     }
 
     @Test
+    void the_page_on_deployments_quotes_the_next_version_of_the_shop() {
+        List<String> blocks = Manual.blocks(Path.of("docs/your-system/deployments.md"), "yaml");
+
+        assertThat(Manual.text(Path.of("docs/examples/shop/next.yaml"))).contains(blocks.get(0));
+        assertThat(Manual.text(Path.of("docs/examples/shop/compose.yaml")))
+                .containsSubsequence(blocks.get(1)
+                        .lines()
+                        .map(line -> line.replaceFirst("}$", ""))
+                        .toList());
+    }
+
+    @Test
     void the_manual_names_the_class_of_each_workload() {
         String page = Manual.text(Path.of("docs/reference/workloads.md"));
         assertThat(ServiceLoader.load(Workload.class))

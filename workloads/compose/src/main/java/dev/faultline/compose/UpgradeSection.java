@@ -4,8 +4,9 @@ import dev.faultline.compose.file.ComposeFile;
 import dev.faultline.compose.file.SecretFinder;
 import dev.faultline.compose.file.SourceFiles;
 import dev.faultline.compose.file.UpgradeSetting;
-import dev.faultline.compose.init.UpgradeDraft;
+import dev.faultline.compose.init.SectionDraft;
 import dev.faultline.compose.section.DeclaredTest;
+import dev.faultline.compose.section.UpgradeDraft;
 import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.YamlAppender;
 import dev.faultline.compose.yaml.YamlAppender.Entry;
@@ -104,7 +105,7 @@ public final class UpgradeSection {
                         .filter(group -> group.ports().containsKey(name))
                         .findFirst()
                         .map(group -> !group.calls().isEmpty())
-                        .orElseGet(() -> UpgradeDraft.refersToAnother(
+                        .orElseGet(() -> SectionDraft.refersToAnother(
                                 name, next.services().values(), next.top())));
     }
 

@@ -2,7 +2,7 @@ package dev.faultline.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.compose.init.UpgradeDraft;
+import dev.faultline.compose.section.UpgradeDraft;
 import dev.faultline.harness.search.record.DeploymentSeen.Claim;
 import dev.faultline.harness.search.record.DeploymentSeen.ClaimResult;
 import dev.faultline.harness.search.record.DeploymentSeen.State;

@@ -3,7 +3,7 @@ package dev.faultline.cli.setup;
 import dev.faultline.cli.console.ExitCode;
 import dev.faultline.cli.options.ClassPathOption;
 import dev.faultline.compose.UpgradeSection;
-import dev.faultline.compose.init.UpgradeDraft;
+import dev.faultline.compose.section.UpgradeDraft;
 import dev.faultline.harness.run.console.Console;
 import dev.faultline.harness.search.record.DeploymentSeen.ClaimResult;
 import dev.faultline.harness.support.files.TemporaryFolder;

@@ -42,6 +42,14 @@ public final class SectionDraft {
         return new SectionDraft(guess, new YamlLines(target)).write(Credentials.of(guess, written, source));
     }
 
+    /** Whether this service waits for another one, or has its address. A job is in no group, so no {@code calls} says that. */
+    public static boolean refersToAnother(String name, Collection<Service> services, Setting top) {
+        List<ServiceClues> all = ServiceClues.of(services, top);
+        return all.stream()
+                .filter(service -> service.name().equals(name))
+                .anyMatch(service -> all.stream().anyMatch(service::refersTo));
+    }
+
     private String write(Credentials credentials) {
         TestsDraft.write(groups, guess, Optional.empty(), lines);
         if (guess.hasOnlyTools()) {

@@ -1,13 +1,10 @@
-package dev.faultline.compose.init;
+package dev.faultline.compose.section;
 
-import dev.faultline.compose.service.Service;
-import dev.faultline.compose.yaml.Setting;
 import dev.faultline.compose.yaml.YamlAppender.Entry;
 import dev.faultline.harness.search.record.DeploymentSeen.Claim;
 import dev.faultline.harness.search.record.DeploymentSeen.ClaimResult;
 import dev.faultline.harness.search.record.DeploymentSeen.State;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,14 +17,6 @@ import java.util.stream.Stream;
 public record UpgradeDraft(String workload, List<ClaimResult> results) {
     public static final String DEPLOY_TEST = "survives-deploy";
     public static final String MIGRATION_TEST = "survives-migration";
-
-    /** Whether this service waits for another one, or has its address. A job is in no group, so no {@code calls} says that. */
-    public static boolean refersToAnother(String name, Collection<Service> services, Setting top) {
-        List<ServiceClues> all = ServiceClues.of(services, top);
-        return all.stream()
-                .filter(service -> service.name().equals(name))
-                .anyMatch(service -> all.stream().anyMatch(service::refersTo));
-    }
 
     /** One line for each claim, and then what follows from those that have not held. */
     public List<String> lines() {
