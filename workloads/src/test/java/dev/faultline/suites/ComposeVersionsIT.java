@@ -170,16 +170,21 @@ class ComposeVersionsIT {
         assertThat(deployment.services())
                 .map(service -> service.name() + " " + service.isJob() + " " + service.isChanged())
                 .containsExactly(
+                        "assets true false",
                         "migrate true true",
                         "app false true",
                         "cache false true",
-                        "same false false",
-                        "assets true false");
+                        "same false false");
     }
 
     @Test
-    void a_setup_command_in_a_changed_service_is_named_because_it_does_not_run_again() {
-        assertThat(deployment.setupNotRepeated()).containsExactly("x-faultline.once");
+    void what_the_deployment_does_not_change_or_repeat_is_named() {
+        assertThat(deployment.leftOut())
+                .map(phrase -> phrase.replaceFirst(" \\(.*", ""))
+                .containsExactly(
+                        "the command of x-faultline.once on the new version",
+                        "a change of /folder in app",
+                        "the job assets on the new version");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.faultline.harness.system.version.DeployedContainer;
 import dev.faultline.harness.system.version.Deployment;
 import dev.faultline.harness.system.version.StackVersion;
 import dev.faultline.harness.system.version.record.VersionTimeline;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +20,7 @@ record ComposeDeployment(Cluster cluster, ClusterVersions state) implements Depl
     @Override
     public List<Service> services() {
         DeploymentOrder order = state.plan().order();
-        return order.services().stream()
+        return order.services(state::isJob).stream()
                 .map(name -> new Service(
                         name,
                         state.isJob(name),
@@ -44,9 +45,24 @@ record ComposeDeployment(Cluster cluster, ClusterVersions state) implements Depl
     }
 
     @Override
-    public List<String> setupNotRepeated() {
-        boolean any = state.plan().order().runSetupCommands().stream().anyMatch(state::isChanged);
-        return any ? List.of(ComposeFile.SECTION + ".once") : List.of();
+    public List<String> leftOut() {
+        List<String> phrases = new ArrayList<>();
+        if (state.plan().order().runSetupCommands().stream().anyMatch(state::isChanged)) {
+            phrases.add(
+                    "the command of " + ComposeFile.SECTION + ".once on the new version (only a service runs again)");
+        }
+        for (String name : state.plan().versions().names()) {
+            if (state.isChanged(name)) {
+                state.plan()
+                        .versions()
+                        .sharedDirectories(name)
+                        .forEach(target -> phrases.add("a change of " + target + " in " + name
+                                + " (both versions mount the same directory there)"));
+            } else if (state.isJob(name)) {
+                phrases.add("the job " + name + " on the new version (it is unchanged, so it does not run again)");
+            }
+        }
+        return phrases;
     }
 
     private List<ContainerPlace> places(String service) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The order in which a deployment replaces the services of both versions. */
@@ -52,19 +53,25 @@ final class DeploymentOrder {
         }
     }
 
-    /** Where nothing else decides, jobs come first, as migrations do, except for the setup steps that need ready nodes. */
     List<String> services() {
+        return services(this::isJob);
+    }
+
+    /** Where nothing else decides, jobs come first, as migrations do, except for the setup steps that need ready nodes. */
+    List<String> services(Predicate<String> isJob) {
         List<String> names = versions.names();
         Set<String> order = new LinkedHashSet<>();
-        names.stream().sorted(Comparator.comparingInt(this::rank)).forEach(name -> visit(name, order));
+        names.stream()
+                .sorted(Comparator.comparingInt(name -> rank(name, isJob)))
+                .forEach(name -> visit(name, order));
         return order.stream().filter(names::contains).toList();
     }
 
-    private int rank(String service) {
+    private int rank(String service, Predicate<String> isJob) {
         if (settings.once().stream().anyMatch(step -> !step.early() && runs(step, service))) {
             return 1;
         }
-        return isJob(service) ? -1 : 0;
+        return isJob.test(service) ? -1 : 0;
     }
 
     private static boolean runs(SetupStep step, String service) {

@@ -231,6 +231,30 @@ class UpgradeSettingTest {
     }
 
     @Test
+    void a_file_of_variables_is_no_version() throws IOException {
+        Files.writeString(folder.resolve("next.env"), "TAG=2");
+        Path file = write("{to: next.env}", "");
+
+        assertThatThrownBy(() -> read(file, Map.of())).hasMessageContaining("not a file of variables");
+    }
+
+    @Test
+    void a_grace_period_of_zero_needs_no_unit() throws IOException {
+        Service api = service(plan("{to: next.yaml}", "api: {stop_grace_period: '0'}"), "api", NEW);
+
+        assertThat(api.at().need("stop_grace_period").duration()).isZero();
+    }
+
+    @Test
+    void a_directory_that_both_versions_mount_is_known() throws IOException {
+        Path file = write("{to: next.yaml}", "api: {volumes: ['.:/new']}");
+        Files.writeString(file, Files.readString(file).replace("'files:/files'", "'.:/app'"));
+
+        assertThat(plan(file, Map.of(), UpgradeChoice.AS_DECLARED).versions().sharedDirectories("api"))
+                .containsExactly("/app");
+    }
+
+    @Test
     void a_stored_run_has_the_other_version_without_its_secrets_and_repeats_it() throws IOException {
         Map<String, String> shell = Map.of("TAG", "2.0.1-rc7x", "LOGIN", "Zq81-hidden-kw93");
         Path file = write(

@@ -24,15 +24,13 @@ final class OldVersionStart implements RunParticipant {
         deployment = ((HasTwoVersions) field.system())
                 .beginOnOld(field.cluster(), StackUpgrade.choice(run.test), field.clock());
         origin = field.clock().nanos();
-        for (String setting : deployment.setupNotRepeated()) {
-            run.progress.note(setting + " runs only on the old version; if it migrates data, make it a service");
-            SkippedChecks.add(run.folder, "the command of " + setting + " on the new version");
-        }
     }
 
     @Override
     public void beforeLoad(Field field) {
-        Objects.requireNonNull(deployment).noteCompletedServices();
+        Deployment started = Objects.requireNonNull(deployment);
+        started.noteCompletedServices();
+        started.leftOut().forEach(phrase -> SkippedChecks.add(run.folder, phrase));
     }
 
     @Override

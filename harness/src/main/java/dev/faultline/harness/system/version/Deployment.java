@@ -15,8 +15,8 @@ public interface Deployment {
     /** From now on, each service that is no node and has exited with 0 counts as a job. Call it before anything is stopped. */
     default void noteCompletedServices() {}
 
-    /** The settings of setup commands that ran in a changed service on the old version, and that a deployment does not repeat. */
-    default List<String> setupNotRepeated() {
+    /** What a user may expect to change or to run again, but the deployment leaves as it is, as phrases for the line "not checked". */
+    default List<String> leftOut() {
         return List.of();
     }
 

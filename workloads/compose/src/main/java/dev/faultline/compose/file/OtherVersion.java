@@ -52,6 +52,12 @@ public record OtherVersion(UpgradeSetting setting, ComposeFile file, Optional<Se
         if (overrides.isEmpty()) {
             throw setting.source().wrong("must name an override file");
         }
+        if (overrides.stream()
+                .anyMatch(path -> String.valueOf(path.getFileName()).matches("\\.env(\\..*)?(?<!\\.ya?ml)|.*\\.env"))) {
+            throw setting.source()
+                    .wrong(
+                            "must be a Compose file such as services: {app: {image: \"app:2\"}}, not a file of variables");
+        }
         SourceFiles all = sources.followedBy(overrides);
         ComposeFile merged = ComposeFile.read(all, environment);
         if (!Objects.equals(section(merged).plain(), section(own).plain())) {

@@ -59,6 +59,14 @@ public record VersionPair(ComposeFile old, ComposeFile next) {
                 || !both.get(0).image().isMadeLike(both.get(1).image());
     }
 
+    /** The targets at which both versions of a service mount the same directory of this machine, which may hide the image's code. */
+    public List<String> sharedDirectories(String name) {
+        List<Service> both = both(name).toList();
+        return both.size() < 2
+                ? List.of()
+                : both.get(0).mounts().directoriesSharedWith(both.get(1).mounts());
+    }
+
     private static boolean differInSettings(List<Service> both) {
         return both.size() < 2 || !ServiceLikeness.haveSameSettings(both.get(0), both.get(1));
     }

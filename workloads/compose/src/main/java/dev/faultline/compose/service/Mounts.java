@@ -196,6 +196,23 @@ public final class Mounts {
                 .toList();
     }
 
+    /** The targets at which both have the same directory of this machine. */
+    public List<String> directoriesSharedWith(Mounts other) {
+        Map<String, Path> others = other.directories();
+        return directories().entrySet().stream()
+                .filter(directory -> directory.getValue().equals(others.get(directory.getKey())))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    private Map<String, Path> directories() {
+        Map<String, Path> directories = files();
+        directories.values().removeIf(path -> !Files.isDirectory(path));
+        directories.putAll(folders);
+        return directories;
+    }
+
     /** Copies what the container may write to. */
     public void fill(DockerClient client, String container) {
         folders.forEach((target, source) -> declared.fill(client, container, source, target));

@@ -188,9 +188,9 @@ public final class Setting {
         return Math.round(Double.parseDouble(amount.group(1)) * Math.pow(1024, power));
     }
 
-    /** A duration with its unit, such as {@code 1m30s}, as Compose's own keys require. */
+    /** A duration with its unit, such as {@code 1m30s}, as Compose's own keys require for all but 0. */
     public Duration duration() {
-        return duration(OptionValueParser.duration(text()));
+        return text().equals("0") ? Duration.ZERO : duration(OptionValueParser.duration(text()));
     }
 
     /** A duration of {@code x-faultline}. As on the command line, a bare number is seconds. */
