@@ -39,12 +39,14 @@ final class UpgradeRules {
                 .flatMap(upgrade -> decide(run, upgrade).stream())
                 .toList();
         Verdict ofData = run.ofWorkload().verdict();
+        boolean rollbackFailed = all.stream()
+                .anyMatch(outcome -> outcome.result().claim() == Claim.ROLLBACK && outcome.symptom() != null);
         List<Outcome> outcomes = Stream.of(Claim.values())
                 .map(claim -> UpgradeClaims.worst(all.stream()
                                 .filter(outcome -> outcome.result().claim() == claim)
                                 .toList())
                         .orElseThrow())
-                .map(outcome -> withData(outcome, run))
+                .map(outcome -> withData(outcome, run, rollbackFailed))
                 .toList();
         List<RuleResult> results = new ArrayList<>(violations(all, outcomes));
         outcomes.forEach(outcome -> results.addAll(describe(outcome)));
@@ -77,8 +79,12 @@ final class UpgradeRules {
                 .contains(outcome.result().state());
     }
 
-    /** Served requests show a claim only if their results were right. Wrong data can come from any stage. */
-    private static Outcome withData(Outcome outcome, StoredRun run) {
+    /**
+     * Served requests show a claim only if their results were right. Wrong data can come from any stage.
+     *
+     * @param rollbackFailed that may have left the checker without final reads, but the new version was read before it
+     */
+    private static Outcome withData(Outcome outcome, StoredRun run, boolean rollbackFailed) {
         Claim claim = outcome.result().claim();
         Verdict ofData = run.ofWorkload().verdict();
         if (claim == Claim.KEEPS_DATA && outcome.symptom() == null && ofData instanceof Invalid invalid) {
@@ -88,7 +94,8 @@ final class UpgradeRules {
         if (outcome.result().state() != State.HELD) {
             return outcome;
         }
-        if (ofData instanceof Invalid || (claim == Claim.KEEPS_DATA && ofData instanceof Unknown)) {
+        boolean unread = claim == Claim.KEEPS_DATA && ofData instanceof Unknown && !rollbackFailed;
+        if (ofData instanceof Invalid || unread) {
             return UpgradeClaims.gap(claim, "the workload's check of the data did not pass");
         }
         if (run.ownLoad().withoutClient()) {

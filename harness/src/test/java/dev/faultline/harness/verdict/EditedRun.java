@@ -76,6 +76,7 @@ final class EditedRun {
     private String workload = "set";
     private String log = "started";
     private int missing;
+    private boolean hasFinalRead = true;
     private Set<String> functions = Set.of();
 
     private record Logging(List<String> logs) implements PaperSystem {
@@ -179,8 +180,9 @@ final class EditedRun {
     EditedRun upgrade(UpgradeCourse.Failure... failures) {
         UpgradeCourse.Period upgraded = new UpgradeCourse.Period(
                 UpgradeCourse.Stage.NEW_VERSION, nanos(1000), nanos(3000), List.of(), List.of("n1"), "");
+        boolean rollsBack = Stream.of(failures).anyMatch(failure -> failure.stage() == UpgradeCourse.Stage.ROLLBACK);
         UpgradeCourse course =
-                new UpgradeCourse("app:1", "app:2", false, true, false, List.of(upgraded), List.of(failures));
+                new UpgradeCourse("app:1", "app:2", false, true, rollsBack, List.of(upgraded), List.of(failures));
         Proof proof = new Proof(
                 true, nanos(3000), nanos(6000), "", "", Map.of(UpgradeCourse.MEASUREMENT, course.asMeasurement()));
         List<String> none = List.of();
@@ -248,6 +250,11 @@ final class EditedRun {
         return this;
     }
 
+    EditedRun withoutFinalRead() {
+        hasFinalRead = false;
+        return this;
+    }
+
     /** The read at 21 s lacks this many elements. */
     EditedRun lacks(int elements) {
         missing = elements;
@@ -294,7 +301,7 @@ final class EditedRun {
             }
         }
         history.step(20_900, "recover", ExpectsFinalState.READS_AGAIN);
-        read(0, 21_000, missing).reads.forEach(Runnable::run);
+        (hasFinalRead ? read(0, 21_000, missing) : this).reads.forEach(Runnable::run);
         RunFolder folder = new RunFolder(directory);
         Json.write(folder.test(), Recorded.lasting(20, "kill"));
         ObjectNode fields = (ObjectNode) JSON.readTree(folder.test().toFile());
