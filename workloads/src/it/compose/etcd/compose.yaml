@@ -1,5 +1,4 @@
 # Three etcd members of the newest release. --option reads=serializable reads what a member has, old or not.
-# --faults membership needs Python 3 on this machine, and --faults upgrade the image that previous.yaml names.
 x-etcd: &etcd
   build: .
   volumes: [/data]
@@ -25,6 +24,6 @@ x-faultline:
   leader: {url: "http://{host}:2379/metrics", holds: etcd_server_is_leader 1}
   data: /data
   upgrade: {from: previous.yaml}
-  rebuild:
+  rebuild: # The script needs Python 3 on this machine.
     run: {local: [./replace-member, "{host}:{port}", "{member}"]}
     environment: {ETCD_INITIAL_CLUSTER_STATE: existing}
