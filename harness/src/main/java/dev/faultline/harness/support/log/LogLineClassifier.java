@@ -15,9 +15,9 @@ public final class LogLineClassifier {
     private static final Pattern HEADING = Pattern.compile("\\s*[-=*#]{4}.*[-=*#]{4}\\s*");
     private static final Pattern DATE = Pattern.compile("\\d{4}[-/]\\d\\d[-/]\\d\\d");
 
-    /** The frames of the JVM, Node.js and .NET, of Python, of Rust and C, and of Go. */
+    /** The frames of the JVM, Node.js and .NET, of Python (also the numbered source lines in the boxes of Rich), of Rust and C, and of Go. */
     private static final Pattern FRAME = Pattern.compile("\\s++(?:at |\\.\\.\\. |File \"|\\d+: |#\\d+ )"
-            + "|\\t\\S+:\\d+(?: |$)|goroutine \\d+ |created by \\S+\\.|\\[signal "
+            + "|\\t\\S+:\\d+(?: |$)|goroutine \\d+ |created by \\S+\\.|\\[signal |│ [❱ ] *\\d+ "
             + "|(?:panic|[\\w/%-]++\\.[\\w./%\\[\\]-]*+)\\(.*\\)$");
 
     /** How serious a line is, in ascending order. */

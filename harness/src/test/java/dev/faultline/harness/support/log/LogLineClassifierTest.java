@@ -51,6 +51,13 @@ class LogLineClassifierTest {
     }
 
     @Test
+    void a_line_of_source_in_a_boxed_traceback_is_no_error() {
+        assertThat(LogLineClassifier.isError("│   119 │   │   except exceptions.CancelledError:   │"))
+                .isFalse();
+        assertThat(LogLineClassifier.isError("│ Error: no such option │")).isTrue();
+    }
+
+    @Test
     void only_the_timestamps_of_the_container_runtime_are_removed() {
         String part = "x".repeat(16 << 10);
         BitSet frames = new BitSet();
