@@ -6,18 +6,19 @@ import sqlite3
 import sys
 from contextlib import closing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import Any
 
 RELEASE = os.environ["RELEASE"]
 COLUMN = "amount" if RELEASE == "rename-column" else "number"
 
 
-def query(statement, *values):
+def query(statement: str, *values: int) -> list[Any]:
     with closing(sqlite3.connect("/data/numbers.db", isolation_level=None)) as database:
         database.execute("PRAGMA synchronous = OFF")
         return database.execute(statement, values).fetchall()
 
 
-def migrate():
+def migrate() -> None:
     query("CREATE TABLE IF NOT EXISTS numbers (number INTEGER)")
     columns = [row[1] for row in query("PRAGMA table_info(numbers)")]
     if RELEASE == "add-column" and "note" not in columns:
@@ -27,13 +28,13 @@ def migrate():
 
 
 class Handler(BaseHTTPRequestHandler):
-    def do_GET(self):
+    def do_GET(self) -> None:
         self.answer(f"SELECT {COLUMN} FROM numbers")
 
-    def do_POST(self):
+    def do_POST(self) -> None:
         self.answer(f"INSERT INTO numbers ({COLUMN}) VALUES (?)", int(self.path.rsplit("/", 1)[1]))
 
-    def answer(self, statement, *values):
+    def answer(self, statement: str, *values: int) -> None:
         try:
             status, rows = 200, query(statement, *values)
         except sqlite3.Error as error:
@@ -45,7 +46,7 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(body)
 
-    def log_message(self, *arguments):
+    def log_message(self, *arguments: object) -> None:
         pass
 
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** Collects what becomes of the claims of a deployment. */
 final class ClaimOutcomes {
     private static final String CHECKER = "deploy";

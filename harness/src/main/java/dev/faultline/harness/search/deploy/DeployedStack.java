@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Predicate;
+
 /** Stops, replaces and starts the containers of a stack with two versions, each after those that it depends on. */
 final class DeployedStack {
     /** A restart policy would go on, but a container that has exited so often rejects what it finds. */

@@ -8,6 +8,7 @@ import dev.faultline.harness.system.version.Deployment;
 import dev.faultline.harness.system.version.StackVersion;
 import java.time.Duration;
 import java.util.List;
+
 /**
  * What both searches of a deployment work with.
  *

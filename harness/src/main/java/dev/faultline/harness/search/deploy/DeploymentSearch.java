@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /** A search of a deployment. It replaces containers and may restore their data, so no baseline could be compared with a closing load. */
 abstract class DeploymentSearch implements Search {
     final DeploymentParts parts;

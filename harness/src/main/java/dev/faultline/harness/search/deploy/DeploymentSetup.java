@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+
 /** Connects a search of a deployment to a run. For a migration, it installs the relay before the system starts. */
 public final class DeploymentSetup implements RunParticipant, SearchSetup {
     private final Test test;

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+
 /** An order of the numbers below a limit, in which each beginning is spread evenly over all of them. */
 final class EvenOrder {
     private EvenOrder() {}

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** What the undisturbed replays of one version agree on. */
 final class HealthyReplies {
     private final List<Replay> samples;

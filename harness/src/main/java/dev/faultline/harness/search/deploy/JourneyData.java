@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** The old version begins replays of a journey. The new one finishes them, and serves another from its beginning. */
 final class JourneyData implements StoredData {
     /** Each trial finishes them all. */

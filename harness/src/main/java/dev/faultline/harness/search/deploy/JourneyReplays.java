@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+
 /** Sends the replays of a journey during a deployment. A replay can be cut after a write, and be finished on another version. */
 final class JourneyReplays implements JourneyClient.Transport {
     /** Sends every step to the first entry node. */

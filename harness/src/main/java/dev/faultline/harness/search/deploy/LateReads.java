@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+
 /** Polls a read that differs from what is expected, because its data may still be on the way. Each field is waited for in vain only once. */
 final class LateReads {
     /** Enough for a cache or a queue. Whatever is still wrong afterwards gets the recovery time before it counts. */

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** Interrupts an upgrade at its durable calls. It repeats the first trial of each symptom, and adds the later ones to that finding. */
 final class MigrationSearch extends DeploymentSearch {
     private static final String CHECKER = "migration";

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 /** A kill after a durable call of an upgrade, or the start of a second replica before it. */
 final class MigrationTrial {
     static final String SUBJECT = "upgrade";

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /** Replays a journey while old and new replicas run side by side. The replies are judged later, when those of the new version are known. */
 final class MixedStage {
     private static final int CUTS_MAX = 2;

@@ -6,6 +6,7 @@ import dev.faultline.harness.system.version.StartOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /**
  * What an interrupted migration has left behind.
  *

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+
 /** Upgrades the same data again and again, with or without a trap. */
 final class RepeatedUpgrade {
     /** A start may write after it is ready, but so does a timer. */

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Compares the replays of a stage with the healthy replays of both versions. */
 final class ReplayJudge {
     private final JourneyReplays replays;

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+
 /**
  * The fault under which a search of a deployment changes the stack. It lasts for the whole search, so that nothing else restarts a
  * node, or takes its exit for an incident.

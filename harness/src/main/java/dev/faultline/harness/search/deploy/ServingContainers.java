@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+
 /** Watches the containers while requests are sent, so that no request waits for one that has exited. */
 final class ServingContainers {
     private final DeployedStack stack;

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** Takes a stack through the stages of a deployment, and replays a journey at each. It goes on after a claim has failed, if it can. */
 final class StagedDeployment extends DeploymentSearch {
     private static final String DOES_NOT_START = "new version does not start";

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 /** Follows the calls of the changed containers during one upgrade. The relay's threads add them. */
 final class StartCalls {
     private final DeployedStack stack;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+
 /** The data with which the old version is filled before its migration is interrupted. */
 interface StoredData {
     /**

@@ -9,6 +9,7 @@ import dev.faultline.harness.system.version.DeployedContainer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+
 /** Springs the trap of one trial while the new version starts, and tells a start that hangs from one that is slow. */
 final class TrappedStart implements DeployedStack.StartWatch {
     /** How long a start must have made no new call before it counts as waiting. */

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+
 /**
  * The data of a workload other than a journey. One with {@linkplain HasSingleOperations scripts} writes values and reads them again. Any
  * other shows only whether its operations are served.

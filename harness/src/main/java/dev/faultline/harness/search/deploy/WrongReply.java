@@ -7,6 +7,7 @@ import dev.faultline.harness.cluster.Excerpts;
 import dev.faultline.harness.search.record.DeploymentSeen.WrongField;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * A reply with fields that are not the expected ones.
  *

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Saves the files of a directory, or gives them back: saved-files.sh save|restore DIRECTORY STORE
 # Nothing else may use the directory meanwhile. A file whose inode and change time are as they were is not copied again.
 set -euo pipefail

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+
 /** Runs the searches of a deployment on {@link LoopbackNotes}, with the real interpreter and relay. */
 final class LoopbackDeployment implements Recorder, Progress, SearchSamples {
     private static final List<String> NODES = List.of("n1", "n2");

@@ -38,6 +38,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+
 /**
  * Two replicas of a service for notes, whose versions a test describes. They share a database in memory, and the statements of their
  * migration pass a real relay.
