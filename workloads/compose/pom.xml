@@ -58,6 +58,10 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <!-- The tests use the client schemes of these products, and what init knows of them. -->
     <dependency>
       <groupId>dev.faultline</groupId>
