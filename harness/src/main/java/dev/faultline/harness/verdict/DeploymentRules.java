@@ -4,6 +4,7 @@ import dev.faultline.checkers.finding.AnomalyKinds;
 import dev.faultline.checkers.verdict.Finding;
 import dev.faultline.checkers.verdict.Verdict;
 import dev.faultline.checkers.verdict.Witness;
+import dev.faultline.harness.search.record.DeploySymptoms;
 import dev.faultline.harness.search.record.DeploymentSeen;
 import dev.faultline.harness.search.record.DeploymentSeen.Failure;
 import dev.faultline.harness.search.record.DeploymentWording;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param namedTraps the values of the run's {@code --trap}
  */
 record DeploymentRules(SearchRecord search, DeploymentSeen seen, List<String> namedTraps) {
+
     static DeploymentRules of(SearchRecord search, Map<String, List<String>> settings) {
         return new DeploymentRules(
                 search, (DeploymentSeen) search.seen(), settings.getOrDefault(Setting.TRAP.name(), List.of()));
@@ -157,6 +159,12 @@ record DeploymentRules(SearchRecord search, DeploymentSeen seen, List<String> na
             String topic = VerdictDetailLines.FINDING + " " + TerminalSanitizer.line(failure.symptom());
             if (!symptoms.isEmpty()) {
                 results.add(new Remark(topic, TerminalSanitizer.line(failure.sentence())));
+            }
+            if (failure.symptom().equals(DeploySymptoms.SIDE_BY_SIDE)) {
+                results.add(
+                        new Remark(
+                                topic + ", its remedy",
+                                "keep the schema usable for the old version; or stop all old replicas first, and set side-by-side: false under upgrade"));
             }
             failure.traps().stream()
                     .limit(1)

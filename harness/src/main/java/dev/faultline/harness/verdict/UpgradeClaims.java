@@ -9,6 +9,7 @@ import dev.faultline.harness.cluster.Topology;
 import dev.faultline.harness.fault.record.UpgradeCourse;
 import dev.faultline.harness.fault.record.UpgradeCourse.Period;
 import dev.faultline.harness.fault.record.UpgradeCourse.Stage;
+import dev.faultline.harness.search.record.DeploySymptoms;
 import dev.faultline.harness.search.record.DeploymentSeen.Claim;
 import dev.faultline.harness.search.record.DeploymentSeen.ClaimResult;
 import dev.faultline.harness.search.record.DeploymentSeen.State;
@@ -97,10 +98,10 @@ final class UpgradeClaims {
 
     private static String symptom(Stage stage) {
         return switch (stage) {
-            case JOB, START -> "new version does not start";
-            case NEW_VERSION -> "new version fails";
-            case SIDE_BY_SIDE -> "side by side";
-            case ROLLBACK -> "rollback";
+            case JOB, START -> DeploySymptoms.DOES_NOT_START;
+            case NEW_VERSION -> DeploySymptoms.FAILS;
+            case SIDE_BY_SIDE -> DeploySymptoms.SIDE_BY_SIDE;
+            case ROLLBACK -> DeploySymptoms.ROLLBACK;
         };
     }
 

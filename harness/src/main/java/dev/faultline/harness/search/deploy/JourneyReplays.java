@@ -47,6 +47,7 @@ final class JourneyReplays implements JourneyClient.Transport {
     private final ServingContainers containers;
     private final JourneyClient client;
     private final Set<String> serverErrors = new LinkedHashSet<>();
+    private boolean latestHasFailed;
 
     /**
      * What was sent of a replay.
@@ -199,6 +200,9 @@ final class JourneyReplays implements JourneyClient.Transport {
             JourneyReply reply = walk.take(position);
             boolean mayRepeat = outline().at(position).isRead() && !reply.isUnsendable();
             replies.put(position, mayRepeat ? patience.settle(position, reply, () -> walk.take(position)) : reply);
+            if (latestHasFailed && !outline().at(position).isRead()) {
+                break; // What follows a failed write shows nothing more, and each wrong read would be awaited.
+            }
         }
         return new Replay(walk, replies);
     }
@@ -206,16 +210,16 @@ final class JourneyReplays implements JourneyClient.Transport {
     @Override
     public void perform(Operation operation) {
         JourneyReply reply = client.record(operation, ask(operation));
-        if (reply.isAnswered()) {
-            return;
-        }
         JourneyRequest request = JourneyRequest.of(operation.value());
-        if (reply.status() == SERVER_ERROR
+        latestHasFailed = !reply.isAnswered()
                 && request.expected().isKnown()
-                && request.expected().status() != SERVER_ERROR) {
+                && !reply.signature().equals(request.expected());
+        if (latestHasFailed && reply.status() == SERVER_ERROR) {
             serverErrors.add(outline().at(request.position()).title());
         }
-        containers.requireRunning();
+        if (!reply.isAnswered()) {
+            containers.requireRunning();
+        }
     }
 
     /** The steps that have got a server error unlike their healthy replies. A repetition may have cured it. */

@@ -198,8 +198,14 @@ final class MigrationSearch extends DeploymentSearch {
                 .map(MigrationTrial::text)
                 .distinct()
                 .toList();
+        String others = traps.size() == 1 ? "" : " (1 of " + traps.size() + " trials with this symptom)";
         return new Failure(
-                CHECKER, remains.kind().symptom, sentenceOf(example), traps, remains.differences(), remains.log());
+                CHECKER,
+                remains.kind().symptom,
+                sentenceOf(example) + others,
+                traps,
+                remains.differences(),
+                remains.log());
     }
 
     @Override

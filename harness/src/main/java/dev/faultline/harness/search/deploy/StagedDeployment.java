@@ -7,6 +7,7 @@ import dev.faultline.harness.search.deploy.JourneyReplays.Replay;
 import dev.faultline.harness.search.deploy.ReplayJudge.Alarm;
 import dev.faultline.harness.search.deploy.ReplayJudge.Sample;
 import dev.faultline.harness.search.deploy.ReplayJudge.Situation;
+import dev.faultline.harness.search.record.DeploySymptoms;
 import dev.faultline.harness.search.record.DeploymentSeen;
 import dev.faultline.harness.search.record.DeploymentSeen.Claim;
 import dev.faultline.harness.search.record.DeploymentSeen.State;
@@ -26,11 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes a stack through the stages of a deployment, and replays a journey at each. It goes on after a claim has failed, if it can. */
 final class StagedDeployment extends DeploymentSearch {
-    private static final String DOES_NOT_START = "new version does not start";
-    private static final String FAILS = "new version fails";
-    private static final String WRONG_DATA = "wrong data";
-    private static final String SIDE_BY_SIDE = "side by side";
-    private static final String ROLLBACK = "rollback";
     private static final int CUTS_MAX = 3;
 
     private final ClaimOutcomes claims;
@@ -95,7 +91,7 @@ final class StagedDeployment extends DeploymentSearch {
         if (failure.isPresent()) {
             claims.fail(
                     Claim.KEEPS_DATA,
-                    DOES_NOT_START,
+                    DeploySymptoms.DOES_NOT_START,
                     parts.title(StackVersion.NEW) + " did not start on the old version's data",
                     failure.get());
             return;
@@ -106,7 +102,7 @@ final class StagedDeployment extends DeploymentSearch {
         } catch (ServingContainers.Exit exit) {
             claims.fail(
                     Claim.KEEPS_DATA,
-                    FAILS,
+                    DeploySymptoms.FAILS,
                     "while " + parts.title(StackVersion.NEW) + " served the journey",
                     exit.outcome());
             return;
@@ -149,7 +145,11 @@ final class StagedDeployment extends DeploymentSearch {
                         .toList(),
                 StackVersion.NEW);
         if (alone.isEmpty() && beside.isPresent()) {
-            claims.fail(Claim.SIDE_BY_SIDE, SIDE_BY_SIDE, "while old and new replicas ran side by side", beside.get());
+            claims.fail(
+                    Claim.SIDE_BY_SIDE,
+                    DeploySymptoms.SIDE_BY_SIDE,
+                    "while old and new replicas ran side by side",
+                    beside.get());
         }
         return alone;
     }
@@ -171,7 +171,7 @@ final class StagedDeployment extends DeploymentSearch {
         controls.forEach((cut, control) -> judge.addControl(cut, control, StackVersion.OLD));
         fieldsCompared = judge.fieldsCompared();
         new KeptDataJudge(parts, replays, judge, claims)
-                .judge(Claim.KEEPS_DATA, WRONG_DATA, kept, age, StackVersion.NEW);
+                .judge(Claim.KEEPS_DATA, DeploySymptoms.WRONG_DATA, kept, age, StackVersion.NEW);
         if (claims.isOpen(Claim.SIDE_BY_SIDE)) {
             judgeMixed(mixed, judge);
         }
@@ -189,7 +189,7 @@ final class StagedDeployment extends DeploymentSearch {
         stack.stop(stack.firstOfEachChange());
         Optional<StartOutcome> failure = stack.startAll(stack.undisturbed);
         String situation = parts.title(StackVersion.NEW) + " did not start a second time";
-        failure.ifPresent(outcome -> claims.fail(Claim.KEEPS_DATA, DOES_NOT_START, situation, outcome));
+        failure.ifPresent(outcome -> claims.fail(Claim.KEEPS_DATA, DeploySymptoms.DOES_NOT_START, situation, outcome));
         return failure.isEmpty();
     }
 
@@ -210,7 +210,11 @@ final class StagedDeployment extends DeploymentSearch {
         Optional<Alarm> crash = ReplayJudge.firstRecurring(alarms)
                 .filter(alarm -> !alarm.reply().reply().isAnswered());
         if (crash.isPresent()) {
-            claims.fail(Claim.KEEPS_DATA, FAILS, crash.get(), parts.containers().logWithError(StackVersion.NEW));
+            claims.fail(
+                    Claim.KEEPS_DATA,
+                    DeploySymptoms.FAILS,
+                    crash.get(),
+                    parts.containers().logWithError(StackVersion.NEW));
         } else if (!alarms.isEmpty()) {
             claims.doubt(
                     Claim.KEEPS_DATA,
@@ -237,7 +241,7 @@ final class StagedDeployment extends DeploymentSearch {
             List<Alarm> ofControl =
                     judge.alarms(mixed.control(recurring.get().sample().situation()));
             if (ofControl.isEmpty()) {
-                claims.fail(Claim.SIDE_BY_SIDE, SIDE_BY_SIDE, recurring.get(), mixed.oldLog());
+                claims.fail(Claim.SIDE_BY_SIDE, DeploySymptoms.SIDE_BY_SIDE, recurring.get(), mixed.oldLog());
             } else {
                 claims.doubt(
                         Claim.SIDE_BY_SIDE,
@@ -266,7 +270,7 @@ final class StagedDeployment extends DeploymentSearch {
             failure = Optional.of(exit.outcome());
         }
         if (failure.isPresent()) {
-            claims.fail(Claim.ROLLBACK, ROLLBACK, situation, failure.get());
+            claims.fail(Claim.ROLLBACK, DeploySymptoms.ROLLBACK, situation, failure.get());
             // The end of the run would otherwise wait for a recovery that cannot come.
             stack.change(stack.changed(), StackVersion.NEW)
                     .ifPresent(again -> claims.warn("after that, " + again.sentence()));
@@ -284,7 +288,7 @@ final class StagedDeployment extends DeploymentSearch {
         new KeptDataJudge(parts, filled().replays, judge, claims)
                 .judge(
                         Claim.ROLLBACK,
-                        ROLLBACK,
+                        DeploySymptoms.ROLLBACK,
                         samples,
                         parts.timer().since(cuts.get(0).madeAt()),
                         StackVersion.OLD);

@@ -50,7 +50,7 @@ record WrongReply(String request, JourneyReply reply, List<Difference> differenc
 
     List<WrongField> fields() {
         return differences.stream()
-                .limit(FIELDS_KEPT)
+                .limit(reply.isAnswered() ? FIELDS_KEPT : 1)
                 .map(one -> new WrongField(
                         request,
                         Excerpts.line(one.field()),

@@ -74,7 +74,8 @@ class MigrationSearchTest {
                 .singleElement()
                 .satisfies(failure -> {
                     assertThat(failure.symptom()).isEqualTo("half-applied change");
-                    assertThat(failure.sentence()).contains("n1 exited with 1", "column already exists");
+                    assertThat(failure.sentence())
+                            .contains("n1 exited with 1", "column already exists", "1 of 2 trials");
                     assertThat(failure.traps()).hasSize(2);
                 });
         assertThat(notes.replicas).allMatch(LoopbackNotes.Replica::isReady);

@@ -185,9 +185,9 @@ final class RebuildInjection implements Injection {
         AtomicReference<Optional<String>> last = new AtomicReference<>(Optional.empty());
         Await.until(field.clock(), field.timeout(limit), POLL, () -> {
             last.set(attempt.get());
-            return last.get().isEmpty() || hurried;
+            return Objects.requireNonNull(last.get()).isEmpty() || hurried;
         });
-        return last.get();
+        return Objects.requireNonNull(last.get());
     }
 
     private Optional<String> failureOf(Action.Step step, Node where) {

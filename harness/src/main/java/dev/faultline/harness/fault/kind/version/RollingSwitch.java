@@ -8,6 +8,7 @@ import dev.faultline.harness.system.version.StartOutcome;
 import dev.faultline.harness.time.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -147,10 +148,10 @@ final class RollingSwitch {
         if (!isDisturbed()) {
             Await.until(field.clock(), field.timeout(RECOVERY_TIME), POLL, () -> {
                 problem.set(field.system().recovered(field.cluster(), field.timeout(PROBE_TIMEOUT)));
-                return problem.get().isEmpty() || isAnyServiceDown();
+                return Objects.requireNonNull(problem.get()).isEmpty() || isAnyServiceDown();
             });
         }
-        return problem.get();
+        return Objects.requireNonNull(problem.get());
     }
 
     private boolean isAnyServiceDown() {
