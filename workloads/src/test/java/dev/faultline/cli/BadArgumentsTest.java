@@ -165,7 +165,7 @@ class BadArgumentsTest {
                     replay pom.xml                         | pom.xml: Unexpected character
                     replay src                             | RUN: src has no replay.json: only simulated runs with an invalid or unknown verdict have one
                     demo --provider nonsense               | --provider: no provider "nonsense". (docker, sim)
-                    demo nonsense                          | EXAMPLE: no example "nonsense". (shop)
+                    demo nonsense                          | EXAMPLE: no example "nonsense". (migration, shop)
                     demo shop --provider sim               | --provider: the shop is a system of its own, and runs only in Docker
                     demo shop --system leaderless          | --system: the shop is a system of its own
                     bench simulation --nodes 0             | --nodes

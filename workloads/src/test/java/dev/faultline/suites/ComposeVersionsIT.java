@@ -11,6 +11,7 @@ import dev.faultline.compose.ComposeSystem;
 import dev.faultline.docker.DockerSource;
 import dev.faultline.harness.cluster.Cluster;
 import dev.faultline.harness.cluster.Node;
+import dev.faultline.harness.cluster.Shell;
 import dev.faultline.harness.cluster.docker.DockerProvider;
 import dev.faultline.harness.cluster.docker.Guests;
 import dev.faultline.harness.cluster.fence.FencesClusters;
@@ -162,7 +163,9 @@ class ComposeVersionsIT {
     }
 
     private String on(Node node, String script) {
-        return guests.exec(node, PATIENCE, List.of("sh", "-c", script)).orThrow();
+        Shell.Result result = guests.exec(node, PATIENCE, List.of("sh", "-c", script));
+        assertThat(result.ok()).as(result.err()).isTrue();
+        return result.out();
     }
 
     @Test
