@@ -1,4 +1,4 @@
-/** Systems that users describe in a Compose file: their services become nodes. */
+/** Systems that users describe in a Compose file: their services become nodes, which can be deployed in two versions. */
 @NullMarked
 package dev.faultline.compose;
 

@@ -59,7 +59,7 @@ final class RebuildInjection implements Injection {
     private @Nullable RebuildOutcome outcome;
     private long to;
 
-    /** @param joined is told how the member has come back */
+    /** @param joined is told how the member has rejoined */
     RebuildInjection(Field field, String name, List<String> group, MemberReads ofRun, Consumer<RebuildOutcome> joined) {
         this.field = field;
         this.revival = new Revival(field);

@@ -1,4 +1,4 @@
-/** Rolling upgrades, which change the system's version one node at a time while the other nodes serve. */
+/** Upgrades under load, which replace the changed nodes or services of a system in turn, and may roll them back. */
 @NullMarked
 package dev.faultline.harness.fault.kind.version;
 
